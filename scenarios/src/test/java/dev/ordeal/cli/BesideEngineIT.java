@@ -108,6 +108,46 @@ class BesideEngineIT {
   }
 
   @Test
+  void verify_finds_certified_files_from_the_target_of_a_linked_folder() throws Exception {
+    Path project = folder.resolve("archive/v1");
+    assertThat(CertifiedSample.in(project).certify(project.resolve("certified")).exitCode())
+        .isZero();
+    Files.createSymbolicLink(folder.resolve("latest"), Path.of("archive/v1/certified"));
+    Files.copy(project.resolve("new.pub"), folder.resolve("key.pub"));
+    Files.copy(project.resolve("patroni.yml"), folder.resolve("patroni.yml"));
+    CertifiedSample.change(project.resolve("patroni.yml"), "ttl: 5", "ttl: 60");
+    Path output = folder.resolve("output");
+
+    int code = start(output, "verify", "latest/certificate.html", "--key", "key.pub").waitFor();
+
+    assertThat(output).content().contains("patroni.yml:1:1: the file has changed");
+    assertThat(code).isEqualTo(ExitCode.INCONCLUSIVE.number());
+  }
+
+  @Test
+  void verify_is_inconclusive_if_a_certified_file_is_withheld() throws Exception {
+    Path project = folder.resolve("my project");
+    assertThat(CertifiedSample.in(project).certify(folder.resolve("certified")).exitCode())
+        .isZero();
+    Files.copy(project.resolve("new.pub"), folder.resolve("certified/key.pub"));
+    String[] verify = {"verify", "certified/certificate.html", "--key", "certified/key.pub"};
+    Path output = folder.resolve("output");
+    Path certified = project.resolve("goal.yaml");
+    Files.delete(certified);
+
+    int moved = start(output, verify).waitFor();
+
+    assertThat(output).content().contains("not checked for changes: goal.yaml");
+    assertThat(moved).isZero();
+
+    Files.copy(project.resolve("new.pem"), certified);
+    int withheld = start(output, verify).waitFor();
+
+    assertThat(output).content().contains("Inconclusive: ", "goal.yaml may have changed");
+    assertThat(withheld).isEqualTo(ExitCode.INCONCLUSIVE.number());
+  }
+
+  @Test
   void a_container_without_the_network_of_the_engine_refuses_before_it_starts_anything()
       throws Exception {
     Path output = folder.resolve("output");

@@ -179,12 +179,14 @@ class NeededFilesTest {
     Files.writeString(other.resolve("tls.key"), privateOnly);
     Files.writeString(other.resolve("commented"), "Our key\n" + pair);
     Files.createSymbolicLink(other.resolve("linked"), other.resolve("a key.pem"));
+    Files.createSymbolicLink(other.resolve("server.key"), Path.of("tls.key"));
     for (String file : List.of("a key.pub", "id_rsa", "id_rsa.pub", "c.html")) {
       Files.writeString(other.resolve(file), file);
     }
 
     assertThat(packed("verify", "other/c.html"))
         .contains("other/a key.pub", "other/id_rsa", "other/tls.key", "other/c.html")
+        .contains("other/server.key")
         .doesNotContain("other/a key.pem", "other/renamed", "other/commented", "other/linked");
   }
 
@@ -193,25 +195,18 @@ class NeededFilesTest {
     Files.createSymbolicLink(project.resolve("other/evidence"), Path.of("../runs"));
 
     assertThat(packed("verify", "other/compose.yaml"))
-        .contains("other/evidence", "runs/old/events.jsonl");
+        .contains("other/evidence/old/events.jsonl")
+        .doesNotContain("other/evidence");
   }
 
   @Test
-  void of_the_certified_files_only_existing_ones_that_are_no_signing_keys_are_copied()
-      throws Exception {
-    Path scenario = project.resolve("tests/one.yaml");
-    Path list =
-        Files.write(
-            folder.resolve("list"),
-            List.of(
-                scenario.toString(),
-                project.resolve("tests/gone.yaml").toString(),
-                project.resolve("tests").toString(),
-                project.resolve(PRIVATE_KEY).toString(),
-                "unrelated/data"));
+  void a_certified_file_may_be_copied_unless_it_is_a_signing_key() throws Exception {
+    String script = SCRIPT.toString();
 
-    assertThat(run("bash", "-c", "bash \"$0\" --filter verify x <\"$1\"", "" + SCRIPT, "" + list))
-        .isEqualTo(new Answer(0, scenario + "\n"));
+    assertThat(run("bash", script, "--may-copy", "tests/one.yaml", "verify", "x"))
+        .isEqualTo(new Answer(0, ""));
+    assertThat(run("bash", script, "--may-copy", PRIVATE_KEY, "verify", "x"))
+        .isEqualTo(new Answer(1, ""));
   }
 
   @Test
