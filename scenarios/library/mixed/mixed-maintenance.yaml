@@ -16,7 +16,9 @@ steps:
     within: 20s
   - expect: { streaming: 2 }
     within: 20s
-  - restart-server: every-node
+  # Patroni refuses a restart until it has noticed its promotion, for which it polls once a second.
+  - after: 3s
+    restart-server: every-node
   - expect: { streaming: 2 }
     within: 20s
   - kill: { server: leader }
