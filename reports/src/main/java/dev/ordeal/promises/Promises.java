@@ -272,7 +272,7 @@ public final class Promises {
               "archive-complete",
               "whether the archive has all WAL that leads to the final primary",
               new Breach(Topic.LOST_WRITE, "the WAL archive has a gap"),
-              needs("", Capability.REAL_PROGRAMS, Capability.ARCHIVE, Capability.STORAGE),
+              needs("", Capability.ARCHIVE, Capability.STORAGE),
               form(_ -> new Integrity(Subject.ARCHIVE))),
           new PromiseType(
               "address-shared",

@@ -39,6 +39,7 @@ final class SimulatedLibraryTest {
       List.of(
           "canaries/unprotected",
           "canaries/blackout-without-fsync",
+          "canaries/damaged-archive",
           "canaries/damaged-data",
           "canaries/proxies-do-not-hear-each-other",
           "canaries/only-disk-breaks",

@@ -33,7 +33,6 @@ class UnsimulatedFeaturesTest {
           pooler: on          | kill: leader               | leaders-at-once: { at-most: 1 } | a pooler
           storage: block      | kill: leader               | leaders-at-once: { at-most: 1 } | block storage
           data: { size: 15MB }| kill: leader               | leaders-at-once: { at-most: 1 } | `data`
-          archive: on         | kill: leader               | archive-complete: {}            | archive-complete
           route: direct       | kill: leader               | leaders-at-once: { at-most: 1 } | without a proxy
           proxy: { count: 2 } | kill: leader               | leaders-at-once: { at-most: 1 } | several proxies
           security: on        | rotate-certificate: leader | leaders-at-once: { at-most: 1 } | rotate-certificate

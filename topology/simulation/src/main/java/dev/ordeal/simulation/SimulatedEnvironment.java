@@ -12,12 +12,15 @@ import dev.ordeal.environment.running.Access;
 import dev.ordeal.environment.running.Baseline;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.environment.running.Faults;
+import dev.ordeal.environment.running.Inspection;
 import dev.ordeal.environment.running.Operations;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.environment.steady.ObservedStart;
 import dev.ordeal.environment.steady.SteadyStart;
+import dev.ordeal.evidence.Event.IntegrityChecked.Subject;
+import dev.ordeal.evidence.Recorder;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.DelaysFile;
@@ -49,6 +52,7 @@ import java.util.TreeMap;
  */
 public final class SimulatedEnvironment implements Environment {
   private static final Duration START_LIMIT = Duration.ofSeconds(120);
+  private static final Duration CALL_LIMIT = Duration.ofSeconds(5);
 
   private final EnvironmentPlan plan;
   private final World world;
@@ -171,6 +175,13 @@ public final class SimulatedEnvironment implements Environment {
   @Override
   public Probes probes() {
     return probes;
+  }
+
+  @Override
+  public void inspect(Inspection inspection, Recorder recorder) {
+    if (inspection.equals(new Inspection.Integrity(Subject.ARCHIVE))) {
+      new SimulatedArchiveAudit(running(), recorder).run(probes.cluster(CALL_LIMIT).leader());
+    }
   }
 
   /** TLS is not simulated. */

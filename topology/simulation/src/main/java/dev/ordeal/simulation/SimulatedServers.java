@@ -21,7 +21,7 @@ record SimulatedServers(SimulatedCluster cluster, Probes probes) implements Obse
     return Optional.empty();
   }
 
-  /** The simulated archive has no segments. */
+  /** A simulated standby replays no archived segments. */
   @Override
   public boolean isArchiveFed(NodeName node) {
     return false;

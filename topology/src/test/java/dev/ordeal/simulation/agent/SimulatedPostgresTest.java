@@ -12,6 +12,7 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.contracts.postgres.Cluster;
 import dev.ordeal.contracts.postgres.PostgresContract;
 import dev.ordeal.contracts.postgres.Settings;
+import dev.ordeal.environment.WalChain;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Network;
 import dev.ordeal.simulation.ports.DisturbedCalls;
@@ -180,7 +181,7 @@ final class SimulatedPostgresTest implements PostgresContract {
 
     @Override
     public boolean isArchived(int timeline) {
-      return archive.history(timeline).isPresent();
+      return archive.get(WalChain.historyName(timeline)).isPresent();
     }
 
     @Override

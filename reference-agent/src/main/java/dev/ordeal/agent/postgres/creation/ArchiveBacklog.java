@@ -3,21 +3,17 @@ package dev.ordeal.agent.postgres.creation;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.policy.model.WalComparison;
-import dev.ordeal.agent.postgres.control.Divergence;
 import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.agent.postgres.process.PostgresTool;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.ArchiveCommand;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
-import dev.ordeal.agent.postgres.storage.TimelineFork;
 import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
 import dev.ordeal.world.Moment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -104,22 +100,6 @@ final class ArchiveBacklog {
     }
   }
 
-  /** The cluster uses their numbers, now or later, so their files could replace valid ones. */
-  private void skipAbandonedTimelines(Upstream source) {
-    try {
-      TimelineFork.There there = parts.upstream().timelines(source);
-      boolean duplicate =
-          Divergence.compare(parts, source).equals(Optional.of(WalComparison.DUPLICATE_TIMELINE));
-      if (there.isPrimary()) {
-        waiting.skipFrom(duplicate ? there.timeline() : there.timeline() + 1);
-      }
-    } catch (SQLException | IOException e) {
-      LOG.warn(
-          "could not tell diverged WAL from other unarchived WAL; keeping both: {}",
-          e.getMessage());
-    }
-  }
-
   private void restoreLostStatus() {
     try {
       if (parts
@@ -143,7 +123,11 @@ final class ArchiveBacklog {
           || parameter("archive_mode").filter(archiveModes::contains).isPresent()) {
         return;
       }
-      source.ifPresent(this::skipAbandonedTimelines);
+      Optional<Integer> abandoned =
+          source.flatMap(leader -> AbandonedTimelines.first(parts, leader));
+      if (abandoned.isPresent()) {
+        waiting.skipFrom(abandoned.get());
+      }
       Path parent = saved.data().resolveSibling(".");
       archiveInPlace(waiting.fitInto(parent) ? DELAY_OF_REJOIN : ArchiveCommand.LIMIT);
       if (waiting.isAny() && !waiting.fitInto(parent)) {

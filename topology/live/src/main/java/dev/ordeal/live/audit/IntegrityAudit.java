@@ -4,6 +4,7 @@ import dev.ordeal.environment.Command;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.Waiting;
+import dev.ordeal.environment.WalChain;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.IntegrityChecked.Subject;
 import dev.ordeal.evidence.Recorder;
@@ -131,30 +132,17 @@ public record IntegrityAudit(
 
   /** A file that a node is still going to archive is no gap. */
   private Optional<String> archive(NodeName primary) throws SQLException {
-    StoredData server = server(primary);
-    String last = server.column("SELECT pg_walfile_name(pg_switch_wal() - 1)").getFirst();
-    var chain =
-        new WalChain(
-            server
-                .column(
-                    "SELECT coalesce(pg_read_file('pg_wal/"
-                        + last.substring(0, 8)
-                        + ".history', 0, 1000000, true), '')")
-                .getFirst(),
-            last);
-    Attempt<List<String>> missing =
-        () ->
-            chain.missingIn(
-                server.column(
-                    "SELECT left(name, -3) FROM pg_ls_dir('/var/lib/wal-archive') AS name WHERE"
-                        + " name LIKE '%.gz'"));
-    if (await(() -> missing.get().isEmpty())) {
-      return Optional.empty();
+    var archive =
+        new ArchiveAudit(server(primary), script -> shell.run(primary, script, StoredData.LIMIT));
+    WalChain chain = archive.switchSegment();
+    if (await(() -> chain.missingIn(archive.archived()).isEmpty())) {
+      return archive.damage(chain);
     }
-    List<String> queued =
-        server.column(
-            "SELECT left(name, -6) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'");
-    List<String> lost = missing.get().stream().filter(name -> !queued.contains(name)).toList();
+    List<String> queued = archive.queued();
+    List<String> lost =
+        chain.missingIn(archive.archived()).stream()
+            .filter(name -> !queued.contains(name))
+            .toList();
     if (lost.isEmpty()) {
       throw new SQLException("timed out waiting for the archiver; see the PostgreSQL log");
     }

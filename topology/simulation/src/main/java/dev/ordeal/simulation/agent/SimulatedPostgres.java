@@ -92,7 +92,13 @@ public record SimulatedPostgres(
             operations ->
                 calls.on(
                     ServerTools.class,
-                    new SimulatedTools(world, server, delays, copies, operations)));
+                    new SimulatedTools(
+                        world,
+                        server,
+                        delays,
+                        copies,
+                        operations,
+                        new SimulatedBacklog(server, operations.parts()))));
     Map<String, InterceptedPort.Interceptor> delayed = new HashMap<>();
     for (String call : DELAYED) {
       delayed.put(

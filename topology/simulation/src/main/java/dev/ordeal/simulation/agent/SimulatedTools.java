@@ -9,6 +9,7 @@ import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.ServerOperations;
 import dev.ordeal.agent.postgres.control.ServerTools;
+import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.postgres.SimulatedServer;
@@ -22,7 +23,8 @@ record SimulatedTools(
     SimulatedServer server,
     DelaySampler delays,
     SimulatedReplicaCreation copies,
-    ServerOperations operations)
+    ServerOperations operations,
+    SimulatedBacklog backlog)
     implements ServerTools {
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
@@ -46,7 +48,7 @@ record SimulatedTools(
 
   @Override
   public void baseBackupFrom(Member source) {
-    creatingReplica(() -> copies.baseBackup(source, false));
+    creatingReplica(source, false);
   }
 
   @Override
@@ -56,22 +58,29 @@ record SimulatedTools(
 
   @Override
   public void copyBeside(Member source) {
-    creatingReplica(() -> copies.baseBackup(source, true));
+    creatingReplica(source, true);
   }
 
-  /** The simulated archive has no segments. */
   @Override
-  public void beforeStandby(Optional<Upstream> source) {}
+  public void beforeStandby(Optional<Upstream> source) {
+    if (source.isPresent()) {
+      backlog.save(source);
+    }
+  }
 
   @Override
   public boolean isSafeToFollow(Upstream source) {
+    backlog.save(Optional.of(source));
     return true;
   }
 
-  private void creatingReplica(Runnable copy) {
+  private void creatingReplica(Member source, boolean beside) {
+    backlog.save(
+        Optional.of(
+            new Upstream(source.name(), source.name(), ServicePorts.POSTGRESQL, Optional.empty())));
     operations.parts().state().creatingReplica();
     try {
-      copy.run();
+      copies.baseBackup(source, beside);
     } finally {
       operations.parts().state().become(ServerState.STOPPED);
     }
@@ -97,6 +106,7 @@ record SimulatedTools(
 
   @Override
   public void rewind(Upstream leader) {
+    backlog.save(Optional.of(leader));
     copies.rewind(leader);
   }
 

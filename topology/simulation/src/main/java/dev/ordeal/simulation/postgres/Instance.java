@@ -123,7 +123,7 @@ final class Instance implements Host.Listener {
 
   private void becomePrimary() {
     phase = ServerPhase.PRIMARY;
-    archiver.archiveHistory();
+    archiver.wake();
     if (data.recordConnections(maxConnections)) {
       wal.flush();
     }
@@ -176,6 +176,7 @@ final class Instance implements Host.Listener {
       return;
     }
     data.endRecovery();
+    archiver.promoted();
     promoting = false;
     becomePrimary();
     senders.beginTimeline();
@@ -195,6 +196,7 @@ final class Instance implements Host.Listener {
     wal.crash();
     checkpointer.crash();
     replay.crash();
+    archiver.crash();
     promoting = false;
     receiver.stop();
     receiver = newReceiver();
@@ -277,6 +279,8 @@ final class Instance implements Host.Listener {
     if (phase == ServerPhase.REPLICA) {
       replay.advance();
       receiver.status();
+    } else if (phase == ServerPhase.PRIMARY) {
+      archiver.flushed();
     }
     senders.send();
     synchronous.release();

@@ -1,23 +1,28 @@
 package dev.ordeal.simulation.postgres;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The WAL archive that all nodes share, with its history files. Not simulated: its segments; a
- * standby gets their WAL from its upstream.
+ * The WAL archive that all nodes share. Not simulated: the replay of its segments; a standby gets
+ * their WAL from its upstream.
  */
 public final class SimulatedArchive {
-  private final SortedMap<Integer, String> histories = new TreeMap<>();
+  private final SortedMap<String, String> files = new TreeMap<>();
 
-  /** The history file of {@code timeline}; empty if it is not archived. */
-  public Optional<String> history(int timeline) {
-    return Optional.ofNullable(histories.get(timeline));
+  /** The text of a history file, or a digest of a segment; empty if it is not archived. */
+  public Optional<String> get(String name) {
+    return Optional.ofNullable(files.get(name));
   }
 
-  /** A file that exists is never replaced. */
-  void put(int timeline, String history) {
-    histories.putIfAbsent(timeline, history);
+  public Set<String> names() {
+    return Set.copyOf(files.keySet());
+  }
+
+  /** Returns false if the file is archived already, with other content. */
+  public boolean put(String name, String content) {
+    return files.computeIfAbsent(name, _ -> content).equals(content);
   }
 }

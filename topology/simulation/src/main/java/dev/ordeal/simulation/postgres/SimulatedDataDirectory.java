@@ -2,6 +2,7 @@ package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.WalFolder;
+import dev.ordeal.environment.WalChain;
 import dev.ordeal.names.Lsn;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,11 @@ public final class SimulatedDataDirectory {
   /** Whether the last segment of a primary that is shutting down has not been archived yet. */
   boolean awaitsArchiver;
 
+  /** The number of the segment that a primary completes next. */
+  long openSegment;
+
+  private final ArchiveQueue ready = new ArchiveQueue();
+
   /** Where the WAL begins that it can send. */
   private long oldestWal;
 
@@ -67,6 +73,23 @@ public final class SimulatedDataDirectory {
       wal.write(timelines.current(), new WalChange.ParameterChange(connections));
     }
     return changed;
+  }
+
+  /** The files with the archive status {@code .ready}. */
+  public ArchiveQueue ready() {
+    return ready;
+  }
+
+  /** Identifies the content of a complete segment by its last record. */
+  public String digest(long segment) {
+    return wal.at(wal.indexOf((segment + 1) * WriteAheadLog.SEGMENT_BYTES) - 1).toString();
+  }
+
+  /** The files that lead to the last complete segment. */
+  public WalChain chain() {
+    return new WalChain(
+        timelines.historyFile(timelines.current()),
+        WalChain.segmentName(timelines.current(), wal.end() / WriteAheadLog.SEGMENT_BYTES - 1));
   }
 
   public boolean awaitsArchiver() {
@@ -169,6 +192,8 @@ public final class SimulatedDataDirectory {
     flushed = WriteAheadLog.FIRST_BYTE;
     timelines = Timelines.FIRST;
     walFolder.clear();
+    ready.clear();
+    openSegment = flushed / WriteAheadLog.SEGMENT_BYTES;
     slots.clear();
     files.empty();
     state = SHUT_DOWN;
@@ -196,6 +221,8 @@ public final class SimulatedDataDirectory {
     flushed = wal.end();
     timelines = source.timelines;
     walFolder.clear();
+    ready.clear();
+    openSegment = flushed / WriteAheadLog.SEGMENT_BYTES;
     walFolder.addHistories(timelines);
     files.copy(source.files);
     state = IN_RECOVERY;

@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  * and timeouts, commits that wait for FIRST and ANY standbys (a cancelled wait leaves a visible
  * row), promotion, crash recovery, group commit, row locks, {@code max_connections}, a full and a
  * slow disk, a frozen postmaster with running children, the order of a fast shutdown, delayed
- * replay (see {@link Replay}), history files and their archive, the removal of old WAL by a
- * requested checkpoint, a standby that can neither be promoted nor started while the segment of a
- * new timeline is incomplete, nor be promoted while its disk is full, and the disk space that an
- * agent reserves for that case.
+ * replay (see {@link Replay}), history files and the archive, the removal of old WAL by a requested
+ * checkpoint, a standby that can neither be promoted nor started while the segment of a new
+ * timeline is incomplete, nor be promoted while its disk is full, and the disk space that an agent
+ * reserves for that case.
  *
  * <p>Not simulated: SQL beyond the statements of {@link Query}; pages, buffers and vacuum; timed
- * checkpoints; segments in the archive; WAL or a checkpoint that cannot be written because the disk
- * is full (PANIC), even once the agent's reserve is used up; several databases and roles; cancelled
- * statements; locks on catalogs; the causes and the time limit of a conflict with recovery; memory;
- * the files of an interrupted rewind or copy, which is never started.
+ * checkpoints; the replay of archived segments; WAL or a checkpoint that cannot be written because
+ * the disk is full (PANIC), even once the agent's reserve is used up; several databases and roles;
+ * cancelled statements; locks on catalogs; the causes and the time limit of a conflict with
+ * recovery; memory; the files of an interrupted rewind or copy, which is never started.
  */
 public final class SimulatedServer {
   private final SimulatedWorld world;
@@ -38,6 +38,7 @@ public final class SimulatedServer {
   private final SimulatedDataDirectory data = new SimulatedDataDirectory();
   private final DataDisk disk = new DataDisk();
   private final ArchiveAccess archive;
+  private final ArchiveQueue unarchived = new ArchiveQueue();
   private @Nullable Instance instance;
   private Runnable onEnd = () -> {};
   private long process = 100;
@@ -63,6 +64,11 @@ public final class SimulatedServer {
 
   public ArchiveAccess archive() {
     return archive;
+  }
+
+  /** The files that its agent has saved beside the data directory. */
+  public ArchiveQueue unarchived() {
+    return unarchived;
   }
 
   // Start and end.

@@ -4,6 +4,7 @@ import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
 import dev.ordeal.agent.postgres.storage.WalEnd;
 import dev.ordeal.agent.postgres.storage.WalFolder;
+import dev.ordeal.environment.WalChain;
 import dev.ordeal.names.Lsn;
 import java.util.List;
 import java.util.Optional;
@@ -39,9 +40,9 @@ final class SimulatedWalFolder implements WalFolder {
   /** Copies the history files of newer timelines, up to the first that is nowhere. */
   void restoreHistories(SimulatedArchive archive) {
     int next = data.timelines.current() + 1;
-    while (histories.containsKey(next) || archive.history(next).isPresent()) {
+    while (histories.containsKey(next) || archive.get(WalChain.historyName(next)).isPresent()) {
       int timeline = next++;
-      archive.history(timeline).ifPresent(text -> histories.put(timeline, text));
+      archive.get(WalChain.historyName(timeline)).ifPresent(text -> histories.put(timeline, text));
     }
   }
 
