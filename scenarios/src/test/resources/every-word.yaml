@@ -189,6 +189,7 @@ steps:
   - limit-cpu: { member: leader, to: 10% }
   - limit-memory: { member: leader, spare: 64MB }
   - cut-dns: leader
+  - foreign-receiver: { node: leader, name: node2, kind: physical } # logical
   - change-address: leader
   - configure-agent: { node: leader, settings: { tags: { nosync: true } } }
   - hang-disk: leader

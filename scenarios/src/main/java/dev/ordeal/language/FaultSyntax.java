@@ -14,6 +14,7 @@ import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.fault.FillDisk;
+import dev.ordeal.environment.fault.ForeignReceiver;
 import dev.ordeal.environment.fault.Kill;
 import dev.ordeal.environment.fault.LimitCpu;
 import dev.ordeal.environment.fault.LimitMemory;
@@ -47,6 +48,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The parameters of each fault in a step. */
 final class FaultSyntax {
@@ -159,6 +161,20 @@ final class FaultSyntax {
   private static final Field<String> VALUE =
       Field.required("value", Scalars.TEXT, "Its new value.");
 
+  private static final Field<String> RECEIVER_NAME =
+      Field.required(
+          "name",
+          Scalars.TEXT.that(
+              name -> name.matches("[A-Za-z0-9_.-]{1,63}"),
+              "invalid application name",
+              "use up to 63 letters, digits, periods, hyphens and underscores"),
+          "Its application_name.");
+  private static final Field<ForeignReceiver.Kind> RECEIVER_KIND =
+      Field.required(
+          "kind",
+          Scalars.oneOf("a kind of replication", ForeignReceiver.Kind.class),
+          "physical is pg_receivewal, logical is pg_recvlogical.");
+
   private FaultSyntax() {}
 
   /** The verb of a step that injects the fault. */
@@ -218,6 +234,13 @@ final class FaultSyntax {
       case CONFIGURE_AGENT ->
           onNodes(
               type, (node, values) -> new ConfigureAgent(node, values.need(SETTINGS)), SETTINGS);
+      case FOREIGN_RECEIVER ->
+          onNodes(
+              type,
+              (node, values) ->
+                  new ForeignReceiver(node, values.need(RECEIVER_NAME), values.need(RECEIVER_KIND)),
+              RECEIVER_NAME,
+              RECEIVER_KIND);
       case CUT_DNS -> onNodes(type, CutDns::new);
       case ROTATE_CERTIFICATE ->
           TargetSyntax.TARGET.map(target -> onMembers(type, target, RotateCertificate::new));
@@ -274,8 +297,10 @@ final class FaultSyntax {
   }
 
   private static Shape<StepAction> onNodes(
-      FaultType type, BiFunction<NodeName, Values, Fault> fault, Field<?> parameter) {
-    return Form.of("`" + type.yamlName() + "`", NODE, parameter)
+      FaultType type, BiFunction<NodeName, Values, Fault> fault, Field<?>... parameters) {
+    Field<?>[] fields =
+        Stream.concat(Stream.of(NODE), Stream.of(parameters)).toArray(Field<?>[]::new);
+    return Form.of("`" + type.yamlName() + "`", fields)
         .partly()
         .map(values ->
             new StepAction.OnNodes(type, values.need(NODE), node -> fault.apply(node, values)));

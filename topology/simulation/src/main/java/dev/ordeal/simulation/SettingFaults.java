@@ -7,21 +7,26 @@ import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FillDisk;
+import dev.ordeal.environment.fault.ForeignReceiver;
 import dev.ordeal.environment.fault.Skew;
 import dev.ordeal.environment.fault.SlowArchive;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.InjectedFault;
+import dev.ordeal.environment.running.NoFaultTarget;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.postgres.ArchiveAccess;
 import dev.ordeal.simulation.postgres.DataDisk;
+import dev.ordeal.simulation.postgres.SimulatedServer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/** Faults that change how a disk, a clock, the archive or an agent's calls behave until healed. */
+/**
+ * Faults that change how a server, a clock, the archive or an agent's calls behave until healed.
+ */
 final class SettingFaults {
   private SettingFaults() {}
 
@@ -111,6 +116,25 @@ final class SettingFaults {
           archive.set(ArchiveAccess.State.WORKING, Duration.ZERO);
           return "the archive answers at once";
         });
+  }
+
+  static AppliedFault foreignReceiver(SimulatedCluster cluster, ForeignReceiver fault)
+      throws NoFaultTarget {
+    SimulatedServer server = cluster.node(fault.node()).server();
+    if (!server.runs()) {
+      throw new NoFaultTarget("no server runs in " + fault.node());
+    }
+    Runnable end = server.foreignReceivers().start(fault.name());
+    return new InjectedFault(
+        cluster.world(),
+        fault,
+        "a replication client",
+        () -> Optional.of("it streams as " + fault.name()),
+        () -> {
+          end.run();
+          return "the receiver ends";
+        },
+        () -> server.foreignReceivers().has(fault.name()));
   }
 
   static AppliedFault disturbCalls(SimulatedCluster cluster, DisturbCalls fault) {

@@ -15,6 +15,7 @@ import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FillDisk;
+import dev.ordeal.environment.fault.ForeignReceiver;
 import dev.ordeal.environment.fault.Kill;
 import dev.ordeal.environment.fault.LimitCpu;
 import dev.ordeal.environment.fault.LimitMemory;
@@ -86,6 +87,7 @@ final class SimulatedFaults implements Faults {
       case CutArchive cut -> SettingFaults.cutArchive(cluster, cut);
       case SlowArchive slow -> SettingFaults.slowArchive(cluster, slow);
       case DisturbCalls calls -> SettingFaults.disturbCalls(cluster, calls);
+      case ForeignReceiver receiver -> SettingFaults.foreignReceiver(cluster, receiver);
       case FillDisk fill -> SettingFaults.fillDisk(cluster, fill);
       case SlowDisk slow -> SettingFaults.slowDisk(cluster, slow);
       case Skew skew -> SettingFaults.skew(cluster, skew);

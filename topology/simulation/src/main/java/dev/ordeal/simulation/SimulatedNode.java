@@ -145,6 +145,7 @@ final class SimulatedNode {
     up = false;
     frozen = false;
     server.kill();
+    server.foreignReceivers().endAll();
     guardian.end();
   }
 
@@ -165,6 +166,7 @@ final class SimulatedNode {
     up = false;
     frozen = false;
     server.losePower();
+    server.foreignReceivers().endAll();
     guardian.end();
     host.switchOff();
   }

@@ -12,6 +12,7 @@ import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FillDisk;
+import dev.ordeal.environment.fault.ForeignReceiver;
 import dev.ordeal.environment.fault.Kill;
 import dev.ordeal.environment.fault.LimitCpu;
 import dev.ordeal.environment.fault.LimitMemory;
@@ -88,6 +89,7 @@ public final class ContainerFaults implements Faults {
       case BrokenDisk broken -> DiskBreaking.apply(context, broken);
       case LimitCpu cpu -> limits.apply(cpu);
       case LimitMemory memory -> limits.apply(memory);
+      case ForeignReceiver receiver -> ForeignReceiving.apply(context, receiver);
       case CutDns dns -> NameFaults.hide(context, dns);
       case ChangeAddress change -> NameFaults.move(context, change);
       case ConfigureAgent configure -> AgentConfiguring.apply(context, configure);

@@ -32,6 +32,7 @@ public sealed interface Fault {
           DisturbCalls,
           UserFault,
           CutDns,
+          ForeignReceiver,
           ConfigureAgent {
     NodeName node();
 

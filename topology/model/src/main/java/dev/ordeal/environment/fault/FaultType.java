@@ -85,7 +85,13 @@ public enum FaultType {
       End.HEAL),
   @Internal
   CONFIGURE_AGENT(
-      "configure-agent", "An agent reloads its local configuration with changes.", "", End.HEAL);
+      "configure-agent", "An agent reloads its local configuration with changes.", "", End.HEAL),
+  @Internal
+  FOREIGN_RECEIVER(
+      "foreign-receiver",
+      "A program that is no member streams from a node's server.",
+      "",
+      End.HEAL);
 
   /** What ends a fault. */
   public enum End {
@@ -148,7 +154,7 @@ public enum FaultType {
       case LIMIT_CPU, LIMIT_MEMORY, CUT_DNS, CONFIGURE_AGENT -> Capability.OWN_CONTAINERS;
       case CHANGE_ADDRESS -> Capability.NAMED_PEERS;
       case FILL_DISK -> Capability.DISK_SPACE;
-      case SLOW_DISK, SKEW, WIPE -> Capability.INSTRUMENTED_MEMBERS;
+      case SLOW_DISK, SKEW, WIPE, FOREIGN_RECEIVER -> Capability.INSTRUMENTED_MEMBERS;
       case PROMOTE_SERVER -> Capability.SERVERS;
       case REVOKE_LEASE, DELETE_KEYS, WRITE_KEY -> Capability.STORE_KEYS;
       case EXPIRE_CERTIFICATE, ROTATE_CERTIFICATE -> Capability.SECURITY;

@@ -52,6 +52,7 @@ final class Instance implements Host.Listener {
       SimulatedDataDirectory data,
       DataDisk disk,
       ArchiveAccess archive,
+      ForeignReceivers foreign,
       Consumer<Instance> onEnd) {
     this.postmaster = postmaster;
     this.data = data;
@@ -67,7 +68,7 @@ final class Instance implements Host.Listener {
     this.backends = new Backends(maxConnections);
     this.senders = new WalSenders(postmaster, data, this::standbyAdvanced, this::waitsForStandbys);
     this.commits = new Commits(position -> data.tables.applyTo(data.wal, position));
-    this.synchronous = new SynchronousReplication(data, commits, senders);
+    this.synchronous = new SynchronousReplication(data, commits, senders, foreign);
     this.wal = new WalWriter(postmaster, data, disk, commits, this::flushed);
     this.checkpointer =
         new Checkpointer(

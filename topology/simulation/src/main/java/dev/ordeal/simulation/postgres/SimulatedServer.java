@@ -39,6 +39,7 @@ public final class SimulatedServer {
   private final DataDisk disk = new DataDisk();
   private final ArchiveAccess archive;
   private final ArchiveQueue unarchived = new ArchiveQueue();
+  private final ForeignReceivers foreign = new ForeignReceivers(data, this::releaseCommits);
   private @Nullable Instance instance;
   private Runnable onEnd = () -> {};
   private long process = 100;
@@ -71,6 +72,15 @@ public final class SimulatedServer {
     return unarchived;
   }
 
+  public ForeignReceivers foreignReceivers() {
+    return foreign;
+  }
+
+  private void releaseCommits() {
+    Optional.ofNullable(instance)
+        .ifPresent(now -> now.postmaster().after(0, now.synchronous()::release));
+  }
+
   // Start and end.
 
   /** Starts the server on its current data. */
@@ -80,7 +90,7 @@ public final class SimulatedServer {
     }
     SimulatedPostmaster postmaster =
         new SimulatedPostmaster(world, network, new OsProcess(host, "postgres"), delays);
-    Instance started = new Instance(postmaster, data, disk, archive, this::removeInstance);
+    Instance started = new Instance(postmaster, data, disk, archive, foreign, this::removeInstance);
     instance = started;
     process++;
     incarnation++;

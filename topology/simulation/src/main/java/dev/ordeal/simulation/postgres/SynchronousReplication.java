@@ -1,6 +1,7 @@
 package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.environment.SynchronousCommit;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -12,11 +13,14 @@ final class SynchronousReplication {
   private final SimulatedDataDirectory data;
   private final Commits commits;
   private final WalSenders senders;
+  private final ForeignReceivers foreign;
   private String names = "";
   private boolean standbysDefined;
   private SynchronousWait wait = SynchronousWait.NONE;
 
-  SynchronousReplication(SimulatedDataDirectory data, Commits commits, WalSenders senders) {
+  SynchronousReplication(
+      SimulatedDataDirectory data, Commits commits, WalSenders senders, ForeignReceivers foreign) {
+    this.foreign = foreign;
     this.data = data;
     this.commits = commits;
     this.senders = senders;
@@ -48,23 +52,33 @@ final class SynchronousReplication {
   /** Completes the commits that are flushed here and on enough standbys. */
   void release() {
     boolean waits = waits();
-    commits.release(data.flushed, waits, waits ? wait.confirmed(senders.all()) : 0);
+    commits.release(data.flushed, waits, waits ? wait.confirmed(receivers()) : 0);
+  }
+
+  private List<Receiver> receivers() {
+    List<Receiver> all = new ArrayList<>(senders.all());
+    all.addAll(foreign.all());
+    return all;
+  }
+
+  List<Receiver> foreign() {
+    return foreign.all();
   }
 
   /** {@code sync_state} of a standby: sync, quorum, potential or async. */
-  String state(WalSender sender) {
+  String state(Receiver sender) {
     if (!wait.waits() || wait.priority(sender.name()) == 0) {
       return "async";
     }
     if (wait.any()) {
       return "quorum";
     }
-    List<WalSender> chosen = wait.chosen(senders.all());
+    List<Receiver> chosen = wait.chosen(receivers());
     return chosen.contains(sender) ? "sync" : "potential";
   }
 
   /** {@code sync_priority} of a standby. */
-  int priority(WalSender sender) {
+  int priority(Receiver sender) {
     int place = wait.priority(sender.name());
     return wait.any() ? Math.min(1, place) : place;
   }

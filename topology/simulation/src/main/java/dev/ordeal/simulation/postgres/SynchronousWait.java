@@ -54,9 +54,9 @@ record SynchronousWait(boolean any, int count, List<String> names) {
   }
 
   /** The standbys in {@code streaming} that commits wait for; empty if there are too few. */
-  List<WalSender> chosen(List<WalSender> streaming) {
-    List<WalSender> named = new ArrayList<>();
-    for (WalSender sender : streaming) {
+  List<Receiver> chosen(List<Receiver> streaming) {
+    List<Receiver> named = new ArrayList<>();
+    for (Receiver sender : streaming) {
       if (priority(sender.name()) > 0) {
         named.add(sender);
       }
@@ -72,8 +72,8 @@ record SynchronousWait(boolean any, int count, List<String> names) {
   }
 
   /** The position that enough standbys have confirmed; negative if too few stream. */
-  long confirmed(List<WalSender> streaming) {
-    List<WalSender> chosen = chosen(streaming);
+  long confirmed(List<Receiver> streaming) {
+    List<Receiver> chosen = chosen(streaming);
     if (chosen.isEmpty()) {
       return -1;
     }

@@ -75,22 +75,28 @@ public final class SystemViews {
   private List<ServerAnswer.Client> clients() {
     List<ServerAnswer.Client> clients = new ArrayList<>();
     for (WalSender sender : instance.senders().all()) {
-      Optional<Lsn> flushed = Optional.of(new Lsn(sender.flushed()));
-      clients.add(
-          new ServerAnswer.Client(
-              new ServerStatus.Replica(
-                  "replicator",
-                  sender.name(),
-                  Optional.of(sender.name()),
-                  sender.streams() ? "streaming" : "catchup",
-                  instance.synchronous().state(sender),
-                  instance.synchronous().priority(sender)),
-              flushed,
-              flushed,
-              Optional.of(new Lsn(sender.replayed()))));
+      clients.add(client(sender, sender.streams(), Optional.of(new Lsn(sender.replayed()))));
+    }
+    for (Receiver foreign : instance.synchronous().foreign()) {
+      clients.add(client(foreign, true, Optional.empty()));
     }
     clients.sort(Comparator.comparing(client -> client.connection().applicationName()));
     return clients;
+  }
+
+  private ServerAnswer.Client client(Receiver receiver, boolean streams, Optional<Lsn> replayed) {
+    Optional<Lsn> flushed = Optional.of(new Lsn(receiver.flushed()));
+    return new ServerAnswer.Client(
+        new ServerStatus.Replica(
+            "replicator",
+            receiver.name(),
+            Optional.of(receiver.name()),
+            streams ? "streaming" : "catchup",
+            instance.synchronous().state(receiver),
+            instance.synchronous().priority(receiver)),
+        flushed,
+        flushed,
+        replayed);
   }
 
   /** All WAL senders reload together, so one row stands for them. */

@@ -10,7 +10,7 @@ import java.util.Optional;
  * A walsender: sends flushed WAL to one standby. Requests a reply after half of {@code
  * wal_sender_timeout} (as the agent sets it) without a message, and ends after the whole of it.
  */
-final class WalSender {
+final class WalSender implements Receiver {
   private static final long TIMEOUT_NANOS = 12_000_000_000L;
   private static final long CHECK_INTERVAL_NANOS = 3_000_000_000L;
   private static final int HEADER = 40;
@@ -101,7 +101,8 @@ final class WalSender {
         });
   }
 
-  String name() {
+  @Override
+  public String name() {
     return name;
   }
 
@@ -109,7 +110,8 @@ final class WalSender {
     return slot;
   }
 
-  long flushed() {
+  @Override
+  public long flushed() {
     read();
     return flushed;
   }
