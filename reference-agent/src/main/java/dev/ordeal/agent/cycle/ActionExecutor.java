@@ -129,7 +129,7 @@ final class ActionExecutor {
       case Action.SetSynchronousNames(String names) -> {
         // Recorded first: the write may take effect even if it fails.
         agentState.remember(memory -> memory.withNamesWritten(names));
-        yield done(() -> postgres.setSynchronousNames(names));
+        yield done(() -> work.setSynchronousNames(names));
       }
       case Action.Follow(var upstream) -> done(() -> postgres.follow(upstream));
       case Action.EndRecoveryConflict() -> done(postgres::endRecoveryConflict);

@@ -17,7 +17,6 @@ import dev.ordeal.world.TaskFailed;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -46,11 +45,9 @@ public final class Agent {
   private final LogicalSlotTask logicalSlots;
   private final LeaderProbe leaderProbe;
   private final IsolationWatch isolation;
+  private final ConfigurationUpkeep configuration;
 
   private volatile DynamicSettings settings = DynamicSettings.DEFAULTS;
-  private DynamicSettings serverSettings = DynamicSettings.DEFAULTS;
-  private boolean settingsPending;
-  private Optional<Map<String, Object>> keptConfiguration = Optional.empty();
   private String lastReason = "";
   private final FastFailoverLog fastFailoverLog = new FastFailoverLog();
   private Optional<String> lastAwaited = Optional.empty();
@@ -77,6 +74,7 @@ public final class Agent {
         new Observer(parts, agentState, keeper, jobs, pending, group, leaderProbe::contact);
     this.requests = new AgentRequests(parts, channel, jobs, pending, wakes, group);
     this.isolation = new IsolationWatch(parts, group, requests);
+    this.configuration = new ConfigurationUpkeep(parts, pending, group);
     this.memberKey = new MemberKey(parts, agentState, keeper, pending);
     this.cycleSleep =
         new CycleSleep(
@@ -130,7 +128,7 @@ public final class Agent {
     awaitRelease();
     stopped = true;
     jobs.close();
-    new Shutdown(parts, channel, keeper, jobs, settings).run();
+    new Shutdown(parts, channel, keeper, jobs, settings).run(group);
     if (parts.postgres().process().isEmpty()) {
       parts.watchdog().disable();
     }
@@ -190,10 +188,7 @@ public final class Agent {
     Observation seen = observer.observe(settings);
     settings = seen.settings();
     HaPolicy.standing(seen).forEach(standing -> actor.act(seen, standing));
-    if (!FastFailover.keepsConfiguration(seen, serverSettings)) {
-      configureServer(seen.serverSettings());
-      keepConfiguration(seen);
-    }
+    configuration.keep(seen);
     Decision decision = parts.policy().decide(seen);
     // Whether the key was won is known only afterwards.
     boolean contested = decision.takesKey();
@@ -249,37 +244,6 @@ public final class Agent {
    */
   private static Duration promotionBackoff(Timing timing) {
     return timing.timeToLive().plus(timing.loopWait().multipliedBy(2));
-  }
-
-  private void configureServer(DynamicSettings fresh) {
-    boolean reload = pending.takeReload();
-    if (!fresh.equals(serverSettings) || reload || settingsPending) {
-      serverSettings = fresh;
-      settingsPending = false;
-      try {
-        if (reload) {
-          parts.postgres().reload(fresh);
-        } else {
-          parts.postgres().configure(fresh);
-        }
-      } catch (PortFailure e) {
-        settingsPending = true;
-        parts.log().warning(e.getMessage());
-      }
-    }
-  }
-
-  private void keepConfiguration(Observation seen) {
-    Optional<Map<String, Object>> fresh = seen.store().configuration().value();
-    if (seen.storeReachable() && fresh.isPresent() && !fresh.equals(keptConfiguration)) {
-      try {
-        if (parts.postgres().keepConfiguration(parts.settings().taken(fresh.get()))) {
-          keptConfiguration = fresh;
-        }
-      } catch (PortFailure e) {
-        parts.log().warning(e.getMessage());
-      }
-    }
   }
 
   private void demoted() {

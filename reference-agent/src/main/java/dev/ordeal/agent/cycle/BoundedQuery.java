@@ -60,7 +60,7 @@ final class BoundedQuery<T> {
   private synchronized Task begun() {
     Task task = pending;
     if (task == null || task.isDone()) {
-      task = group.spawn(name, () -> last = Optional.of(query.get()));
+      task = group.spawnDedicated(name, () -> last = Optional.of(query.get()));
       pending = task;
     }
     return task;

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** Runs long work as jobs, one at a time, each in its own task. */
+/**
+ * Runs long work as jobs, one at a time, each in a dedicated task: one that waits for a disk must
+ * not keep a thread that the cycle and the lease keeper need.
+ */
 final class JobRunner {
   private static final Duration BEFORE_ANOTHER = Duration.ofMillis(500);
   private static final Duration LAST_PROGRAM = Duration.ofSeconds(11);
@@ -153,7 +156,7 @@ final class JobRunner {
       begins.cancellation.request();
     }
     Task task =
-        group.spawn(
+        group.spawnDedicated(
             what,
             () -> {
               Optional<Job.Failure> failure = Optional.empty();

@@ -51,6 +51,15 @@ public interface Postgres {
   /** Applies new settings: writes files that differ and reloads a running server. */
   void configure(DynamicSettings settings);
 
+  /**
+   * Records the settings for all later writes and starts; returns at once.
+   *
+   * @return whether {@link #configure} has work left on a running server
+   */
+  default boolean want(DynamicSettings settings) {
+    return false;
+  }
+
   /** As {@link #configure}, but reloads a running server even if no file differs. */
   void reload(DynamicSettings settings);
 

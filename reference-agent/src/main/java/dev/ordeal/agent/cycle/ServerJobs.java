@@ -28,6 +28,7 @@ final class ServerJobs {
   private final RoleListener listener;
   private final Rejoin rejoin;
   private final RepairBackoff replacements;
+  private final BoundedWrite names;
 
   /**
    * Called at once when the server's role changes, without waiting for the next cycle.
@@ -46,7 +47,12 @@ final class ServerJobs {
     this.group = group;
     this.cycle = cycle;
     this.replacements = new RepairBackoff(parts.world());
+    this.names = new BoundedWrite(group, "synchronous_standby_names");
     this.rejoin = new Rejoin(parts, cycle, this::stopReplica, this::removeFragments);
+  }
+
+  void setSynchronousNames(String value) {
+    names.run(() -> parts.postgres().setSynchronousNames(value));
   }
 
   void releaseKey(String me) {

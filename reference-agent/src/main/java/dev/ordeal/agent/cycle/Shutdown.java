@@ -12,6 +12,7 @@ import dev.ordeal.agent.policy.replication.SlotNames;
 import dev.ordeal.agent.policy.takeover.FastFailover;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
+import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -42,7 +43,7 @@ final class Shutdown {
     this.settings = settings;
   }
 
-  void run() {
+  void run(TaskGroup group) {
     if (settings.paused()) {
       parts.log().info("PAUSE: the agent is exiting and leaves postgres running");
       return;
@@ -50,7 +51,8 @@ final class Shutdown {
     String me = parts.identity().name();
     StoreView store = cycle.store();
     try {
-      stopServer();
+      new ShutdownWatch(parts, keeper, settings, store.isLeader(me))
+          .during(this::stopServer, STOP.plus(LAST_JOB), group);
       if (cycle.published().nameHolder() != NameHolder.THIS_NODE) {
         return;
       }

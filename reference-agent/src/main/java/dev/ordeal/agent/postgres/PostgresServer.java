@@ -123,6 +123,12 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
+  public boolean want(DynamicSettings settings) {
+    parts.configuration().use(settings);
+    return parts.configuration().isPending() && parts.postmaster().isAlive();
+  }
+
+  @Override
   public void reload(DynamicSettings settings) {
     reload.configure(settings, true);
     callback(

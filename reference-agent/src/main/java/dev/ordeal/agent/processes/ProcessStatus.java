@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 public record ProcessStatus(long pid, long started, long parent, String name) {
   private static final Path PROC = Path.of("/proc");
-  private static final Pattern PENDING = Pattern.compile("(?m)^ShdPnd:\\s*(\\p{XDigit}+)");
+  private static final int SIGHUP = 1;
   private static final int SIGKILL = 9;
 
   /** Fields, counted from the one after the name. */
@@ -77,12 +77,27 @@ public record ProcessStatus(long pid, long started, long parent, String name) {
 
   /** Whether it has been sent SIGKILL but waits in the kernel, as for a disk; false if unknown. */
   public boolean isKilled() {
+    return hasSignal("ShdPnd", SIGKILL);
+  }
+
+  /** Whether it has a handler for SIGHUP; false if unknown. */
+  public boolean handlesHangup() {
+    return hasSignal("SigCgt", SIGHUP);
+  }
+
+  private boolean hasSignal(String set, int signal) {
+    return field(set).filter(mask -> new BigInteger(mask, 16).testBit(signal - 1)).isPresent();
+  }
+
+  /** The first value of a line of {@code /proc/PID/status}; empty if that cannot be read. */
+  private Optional<String> field(String label) {
     try {
-      Matcher pending =
-          PENDING.matcher(Files.readString(file("status"), StandardCharsets.ISO_8859_1));
-      return pending.find() && new BigInteger(pending.group(1), 16).testBit(SIGKILL - 1);
+      Matcher line =
+          Pattern.compile("(?m)^" + label + ":\\s*(\\S+)")
+              .matcher(Files.readString(file("status"), StandardCharsets.ISO_8859_1));
+      return line.find() ? Optional.of(line.group(1)) : Optional.empty();
     } catch (IOException e) {
-      return false;
+      return Optional.empty();
     }
   }
 

@@ -20,9 +20,9 @@ import java.util.OptionalLong;
  * primary out.
  *
  * <p>Stricter than Patroni in three points: no path sends reads to a diverged replica; none sends
- * writes to a server that is not running, not yet in production or unable to serve, even if the
- * node holds the leader key; and none does once the node begins to give up leadership, so that a
- * stopping server does not have to refuse clients one by one.
+ * writes to a server that is not running or not yet in production, even if the node holds the
+ * leader key; and none does once the node begins to give up leadership, so that a stopping server
+ * does not have to refuse clients one by one.
  */
 final class HealthChecks {
   private final NodeStatus node;
@@ -99,9 +99,8 @@ final class HealthChecks {
 
   private boolean isPrimary() {
     return snapshot.settings().standbyCluster().isEmpty()
-        && snapshot.server().isPrimary()
+        && snapshot.server().acceptsWrites()
         && !snapshot.isSteppingDown()
-        && !node.cannotServe()
         && holdsKey();
   }
 
@@ -118,8 +117,8 @@ final class HealthChecks {
       return role() == MemberRole.PRIMARY || role() == MemberRole.STANDBY_LEADER;
     }
     boolean serves =
-        isStandbyCluster() ? snapshot.server().isRunning() : snapshot.server().isPrimary();
-    return holdsKey() && ((serves && !node.cannotServe()) || snapshot.settings().paused());
+        isStandbyCluster() ? snapshot.server().isRunning() : snapshot.server().acceptsWrites();
+    return holdsKey() && (serves || snapshot.settings().paused());
   }
 
   private boolean holdsKey() {

@@ -51,11 +51,6 @@ record NodeStatus(
     return snapshot.server().isRunning() && !(queried && answer.isEmpty());
   }
 
-  /** Whether the server has been unable to serve for {@code primary_health_timeout}. */
-  boolean cannotServe() {
-    return impairment.filter(it -> it.isOverdue(snapshot.settings())).isPresent();
-  }
-
   /** The value of {@code state}: {@code unknown} for a running server that does not answer. */
   String state() {
     ServerState state = snapshot.server().state();

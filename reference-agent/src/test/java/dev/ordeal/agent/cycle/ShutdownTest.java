@@ -42,7 +42,11 @@ class ShutdownTest {
                   });
           Dcs dcs =
               Ports.port(
-                  Dcs.class, method -> method.equals("releaseLeaderKey") && events.add("released"));
+                  Dcs.class,
+                  method ->
+                      method.equals("read")
+                          ? Views.ledBy("node1")
+                          : method.equals("releaseLeaderKey") && events.add("released"));
           AgentParts parts = Ports.parts(world, dcs, postgres);
           var channel = new CycleChannel();
           new AgentState(channel, world.wallClock(), world.monotonic())
@@ -60,7 +64,8 @@ class ShutdownTest {
               });
 
           jobs.close();
-          new Shutdown(parts, channel, keeper, jobs, DynamicSettings.DEFAULTS).run();
+          new Shutdown(parts, channel, keeper, jobs, DynamicSettings.DEFAULTS)
+              .run(world.group("shutdown"));
         });
     return events;
   }

@@ -153,16 +153,16 @@ class StatusTest {
     assertThat(rest.get("/failsafe")).extracting(Wire::code, Wire::body).containsExactly(200, "{}");
   }
 
+  /** With a successor it steps down; without one, the proxy has no better place for clients. */
   @Test
-  void a_primary_that_cannot_serve_says_why_and_fails_its_checks_after_the_timeout()
-      throws IOException {
+  void an_impaired_primary_says_why_and_passes_its_checks_while_it_leads() throws IOException {
     var fault = new Impairment(Impairment.Kind.FAULT, "why");
     rest.requests.impairment = Optional.of(fault);
     assertThat(rest.get("/patroni").body())
         .contains("\"impairment\":{\"reason\":\"why\",\"prevents_service\":true}");
     assertThat(rest.get("/primary").code()).isEqualTo(200);
     rest.requests.impairment = Optional.of(fault.lasting(Duration.ofSeconds(30)));
-    assertThat(rest.get("/primary").code()).isEqualTo(503);
-    assertThat(rest.get("/leader").code()).isEqualTo(503);
+    assertThat(rest.get("/primary").code()).isEqualTo(200);
+    assertThat(rest.get("/leader").code()).isEqualTo(200);
   }
 }

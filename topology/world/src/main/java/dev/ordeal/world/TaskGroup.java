@@ -13,8 +13,9 @@ public interface TaskGroup {
   Task spawn(String taskName, Runnable work);
 
   /**
-   * As {@link #spawn}, for a task that must run on time even if thousands of others are ready. It
-   * must not block in a socket call, which {@link #kill} would not end.
+   * As {@link #spawn}, for a task that must run on time even if thousands of others are ready, or
+   * that may hang in a file operation without delaying them. {@link #kill} does not end a socket
+   * call of such a task.
    */
   default Task spawnDedicated(String taskName, Runnable work) {
     return spawn(taskName, work);

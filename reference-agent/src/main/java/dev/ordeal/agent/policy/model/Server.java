@@ -9,7 +9,8 @@ import java.util.Optional;
  * The last known state of this agent's server.
  *
  * @param state as Patroni names it
- * @param role as the server reports it; absent while it does not answer
+ * @param role as the server reports it; absent while it does not answer, except for a primary that
+ *     only refuses the agent's login
  */
 public record Server(
     ServerState state, Optional<Role> role, Data data, Wal wal, Replication replication) {
@@ -124,6 +125,14 @@ public record Server(
 
   public boolean isPrimary() {
     return isRunning() && role.filter(Role.PRIMARY::equals).isPresent();
+  }
+
+  /**
+   * As {@link #isPrimary}, or known from its files to be one. Such a server counts as starting,
+   * since the agent knows nothing else about it.
+   */
+  public boolean acceptsWrites() {
+    return isPrimary() || (state == ServerState.STARTING && role.equals(Optional.of(Role.PRIMARY)));
   }
 
   /**

@@ -7,12 +7,14 @@ import dev.ordeal.agent.policy.election.Switchovers;
 import dev.ordeal.agent.policy.election.Votes;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.Stall;
+import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
 import java.time.Duration;
@@ -34,8 +36,9 @@ public final class JobStalled extends Rule {
     super(
         "job-stalled",
         "Abort a leader's job that makes no progress for ttl (at least 5 s): a switchover's"
-            + " checkpoint or a shutdown always, a promotion only if another node is eligible. If"
-            + " the leader key is gone, end the shutdown of a restarting primary at once.");
+            + " checkpoint or a shutdown always, a promotion or a launch only if another node is"
+            + " eligible. If the leader key is gone, end the shutdown of a restarting primary at"
+            + " once.");
   }
 
   @Override
@@ -55,15 +58,35 @@ public final class JobStalled extends Rule {
         && !seen.settings().paused();
   }
 
+  /** For how long a job may make no progress. */
+  public static Duration timeout(DynamicSettings settings) {
+    return max(settings.timing().timeToLive(), MINIMUM_TIMEOUT);
+  }
+
   /** Whether this rule needs the answers of other members. */
   public static boolean needsPeers(Observation seen) {
     return overdue(seen)
-        .filter(stall -> stall.kind() == Job.Kind.PROMOTE || stall.kind() == Job.Kind.REJOIN)
+        .filter(stall ->
+            stall.kind() == Job.Kind.PROMOTE
+                || stall.kind() == Job.Kind.REJOIN
+                || awaitsLaunch(seen, stall))
         .isPresent();
+  }
+
+  /** There is no server yet whose start could time out or whose health could be checked. */
+  private static boolean awaitsLaunch(Observation seen, Stall stall) {
+    return seen.server().isDown()
+        && (stall.kind() == Job.Kind.START
+            || (stall.kind() == Job.Kind.RESTART && !seen.server().data().standbySignal()));
   }
 
   private Optional<Decision> endJob(Observation seen, Stall stall) {
     String stalled = " has made no progress for " + timeout(seen, stall).toSeconds() + " s";
+    if (awaitsLaunch(seen, stall) && ServerSilent.anotherCouldServe(seen)) {
+      return decide(
+          "demoting self because the start of postgres" + stalled,
+          new Action.Demote(StopMode.IMMEDIATE, true));
+    }
     return switch (stall.kind()) {
       case PROMOTE -> promotion(seen, (stall.script() ? "pre_promote" : "the promotion") + stalled);
       case HAND_OVER -> checkpoint(seen, "switchover canceled: the checkpoint" + stalled);
@@ -141,7 +164,7 @@ public final class JobStalled extends Rule {
    * must be allowed to finish.
    */
   private static Duration timeout(Observation seen, Stall stall) {
-    Duration timeout = max(seen.settings().timing().timeToLive(), MINIMUM_TIMEOUT);
+    Duration timeout = timeout(seen.settings());
     boolean promotes = stall.kind() == Job.Kind.PROMOTE;
     if ((promotes && stall.script()) || stall.kind() == Job.Kind.REJOIN) {
       timeout = max(timeout, seen.settings().failover().primaryStartTimeout());

@@ -56,12 +56,12 @@ public final class ServerSilent extends Rule {
         && (answersNoQuery(seen) || overdue(seen).isPresent());
   }
 
-  private static boolean anotherCouldServe(Observation seen) {
+  static boolean anotherCouldServe(Observation seen) {
     return seen.answers().stream()
         .anyMatch(answer -> !answer.impaired() && Eligibility.couldReplaceLeader(seen, answer));
   }
 
-  private static Optional<Impairment> overdue(Observation seen) {
+  static Optional<Impairment> overdue(Observation seen) {
     return seen.fromServer().silentSince().impairment().filter(it -> it.isOverdue(seen.settings()));
   }
 

@@ -14,7 +14,8 @@ final class ServerStarting extends Rule {
     super(
         "server-starting",
         "Wait while PostgreSQL is starting. A primary fails over after primary_start_timeout if"
-            + " another node is eligible.");
+            + " another node is eligible, or after primary_health_timeout if it cannot serve and a"
+            + " healthy node is eligible.");
   }
 
   @Override
@@ -22,7 +23,13 @@ final class ServerStarting extends Rule {
     if (seen.server().isRunning() || seen.server().isDown()) {
       return Optional.empty();
     }
-    if (takesTooLong(seen) && Eligibility.anotherCouldLead(seen)) {
+    Optional<Impairment> fault = fault(seen);
+    if (fault.isPresent() && ServerSilent.anotherCouldServe(seen)) {
+      return decide(
+          "demoting self because " + fault.get().reason(),
+          new Action.Demote(StopMode.IMMEDIATE, true));
+    }
+    if (exceedsStartTimeout(seen) && Eligibility.anotherCouldLead(seen)) {
       return decide(
           "demoting self because postgres did not start within primary_start_timeout",
           new Action.Demote(StopMode.IMMEDIATE, true));
@@ -31,13 +38,21 @@ final class ServerStarting extends Rule {
     return decide("postgres is " + seen.server().state().text() + why.map("; "::concat).orElse(""));
   }
 
-  /**
-   * Whether the leader exceeds {@code primary_start_timeout}, so that another eligible node should
-   * lead.
-   */
+  /** Whether the leader's start has exceeded a limit, so that another node should lead. */
   static boolean takesTooLong(Observation seen) {
+    return exceedsStartTimeout(seen) || fault(seen).isPresent();
+  }
+
+  private static Optional<Impairment> fault(Observation seen) {
+    return ServerSilent.overdue(seen)
+        .filter(_ -> seen.isNamedLeader() && !seen.settings().paused());
+  }
+
+  /** A server that only refuses the agent's login has started. */
+  private static boolean exceedsStartTimeout(Observation seen) {
     return seen.isNamedLeader()
         && !seen.settings().paused()
+        && !seen.server().acceptsWrites()
         && seen.memory()
             .server()
             .startedAt()

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The desired configuration of the server: dynamic settings, upstream and synchronous standbys. It
@@ -26,9 +27,15 @@ public final class ServerConfiguration {
   private volatile NamesInFile namesInFile = NamesInFile.UNKNOWN;
 
   /** A previous agent may have ended between writing the files and the reload. */
-  private boolean unread = true;
+  private volatile boolean unread = true;
 
-  private int archiveSuspensions;
+  /** The inputs of the last complete write; empty if the files may differ from any. */
+  private volatile Optional<Inputs> written = Optional.empty();
+
+  private final AtomicInteger archiveSuspensions = new AtomicInteger();
+
+  private record Inputs(
+      DynamicSettings settings, Optional<Upstream> upstream, Optional<String> names) {}
 
   public ServerConfiguration(ConfigurationWriter files) {
     this.files = files;
@@ -43,12 +50,12 @@ public final class ServerConfiguration {
   }
 
   /** Writes an empty {@code restore_command} until the matching {@link #resumeArchive}. */
-  public synchronized void suspendArchive() {
-    archiveSuspensions++;
+  public void suspendArchive() {
+    archiveSuspensions.incrementAndGet();
   }
 
-  public synchronized void resumeArchive() {
-    archiveSuspensions--;
+  public void resumeArchive() {
+    archiveSuspensions.decrementAndGet();
   }
 
   public Optional<Upstream> upstream() {
@@ -60,6 +67,11 @@ public final class ServerConfiguration {
    */
   public void streamFrom(Optional<Upstream> source) {
     upstream = source;
+    upstreamIsKnown = true;
+  }
+
+  /** Records that an adopted standby has no upstream, unless one has been set meanwhile. */
+  public void adoptWithoutUpstream() {
     upstreamIsKnown = true;
   }
 
@@ -91,6 +103,23 @@ public final class ServerConfiguration {
   /** Whether the upstream has been set since this agent started. */
   public boolean knowsUpstream() {
     return upstreamIsKnown;
+  }
+
+  /** Whether the files differ from what is wanted, or the server has not read them; never waits. */
+  public boolean isPending() {
+    return unread || !written.equals(Optional.of(inputs()));
+  }
+
+  /** Has the files written again, because something else may have changed them. */
+  public void requestWrite() {
+    written = Optional.empty();
+  }
+
+  private Inputs inputs() {
+    return new Inputs(
+        archiveSuspensions.get() > 0 ? dynamic.withoutArchive() : dynamic,
+        upstream,
+        managedNames());
   }
 
   private Optional<String> managedNames() {
@@ -152,10 +181,12 @@ public final class ServerConfiguration {
     boolean before = unread;
     // If writing fails, some files may already have been replaced.
     unread = true;
-    namesInFile = namesInFile.writing(managedNames());
-    DynamicSettings settings = archiveSuspensions > 0 ? dynamic.withoutArchive() : dynamic;
-    unread = files.write(settings, replica, upstream, namesInFile.text()) || before;
+    requestWrite();
+    Inputs wanted = inputs();
+    namesInFile = namesInFile.writing(wanted.names);
+    unread = files.write(wanted.settings, replica, wanted.upstream, wanted.names) || before;
     namesInFile = namesInFile.written();
+    written = Optional.of(wanted);
     return unread;
   }
 
@@ -181,6 +212,7 @@ public final class ServerConfiguration {
 
   /** Writes all files for the first start after a custom bootstrap method. */
   public synchronized void writeForRecovery(CustomMethod method) {
+    requestWrite();
     files.writeForRecovery(dynamic, method, managedNames());
   }
 }

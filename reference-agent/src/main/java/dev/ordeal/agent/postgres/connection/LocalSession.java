@@ -2,6 +2,7 @@ package dev.ordeal.agent.postgres.connection;
 
 import dev.ordeal.agent.postgres.process.ProcessTitles;
 import dev.ordeal.agent.postgres.process.ServerSettings;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -24,12 +25,14 @@ public final class LocalSession implements AutoCloseable {
   /** The SQL state of a statement or a login that has waited too long for a lock. */
   public static final String LOCK_NOT_AVAILABLE = "55P03";
 
+  private static final String CANNOT_CONNECT = "08001";
   private static final String TOO_MANY_CONNECTIONS = "53300";
 
   /** These override what users set for the server, the database or the role. */
   private static final String OPTIONS =
       "-c synchronous_commit=local -c search_path=pg_catalog -c role=none -c jit=off"
           + " -c exit_on_error=off -c default_transaction_read_only=off"
+          + " -c session_preload_libraries= -c local_preload_libraries="
           // A standby refuses serializable transactions.
           + " -c default_transaction_isolation=read\\ committed";
 
@@ -176,7 +179,7 @@ public final class LocalSession implements AutoCloseable {
       throw new SQLException(locked, LOCK_NOT_AVAILABLE);
     }
     try {
-      return DriverManager.getConnection(address.url(database), properties());
+      return connect();
     } catch (SQLException e) {
       boolean full = TOO_MANY_CONNECTIONS.equals(e.getSQLState());
       if (titles
@@ -185,6 +188,24 @@ public final class LocalSession implements AutoCloseable {
         throw new SQLException(locked, LOCK_NOT_AVAILABLE, e);
       }
       throw e;
+    }
+  }
+
+  /** Thousands of clients may be queued on TCP, as after a failover. */
+  private Connection connect() throws SQLException {
+    try {
+      return DriverManager.getConnection(address.url(database), properties(address));
+    } catch (SQLException e) {
+      boolean timedOut =
+          CANNOT_CONNECT.equals(e.getSQLState())
+              && (e.getCause() == null || e.getCause() instanceof SocketTimeoutException);
+      LocalAddress socket = address.socketInstead().filter(_ -> timedOut).orElseThrow(() -> e);
+      try {
+        return DriverManager.getConnection(socket.url(database), properties(socket));
+      } catch (SQLException also) {
+        e.addSuppressed(also);
+        throw e;
+      }
     }
   }
 
@@ -201,8 +222,8 @@ public final class LocalSession implements AutoCloseable {
     }
   }
 
-  private Properties properties() {
-    Properties properties = address.properties(settings.logins().superuser());
+  private Properties properties(LocalAddress target) {
+    Properties properties = target.properties(settings.logins().superuser());
     properties.setProperty("ApplicationName", applicationName);
     properties.setProperty("connectTimeout", "2");
     properties.setProperty("loginTimeout", "3");

@@ -5,6 +5,7 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.postgres.configuration.ServerConfiguration;
 import dev.ordeal.agent.postgres.process.ServerProcess;
 import dev.ordeal.world.Moment;
 import java.sql.SQLException;
@@ -30,24 +31,42 @@ public final class ConfigurationReload {
   }
 
   /**
-   * Applies new settings. The files of an adopted running server stay unchanged until its
-   * synchronous standbys and its upstream are known; otherwise a restarted agent would briefly
-   * clear both.
+   * Applies the wanted configuration with {@code settings} to a running server, as far as possible;
+   * the rest stays pending. The files of an adopted server stay unchanged until its synchronous
+   * standbys and its upstream are known; otherwise a restarted agent would briefly clear both.
    *
-   * @param always whether to reload a running server even if no file changed
+   * @param always whether to reload even if no file changes
    */
   public void configure(DynamicSettings settings, boolean always) {
-    parts.configuration().use(settings);
-    boolean valid = parts.directory().state() == Server.DataDirectory.VALID;
-    if (valid && parts.postmaster().isAlive()) {
-      if (!parts.configuration().knowsSynchronousNames()) {
-        throw new PortFailure.Unavailable(
-            "waiting for PostgreSQL to report synchronous_standby_names");
-      }
-      boolean replica = parts.directory().hasStandbySignal();
-      boolean decided = !replica || parts.configuration().knowsUpstream();
-      boolean changed = decided && parts.configuration().write(replica);
-      reloadIf(changed || always);
+    ServerConfiguration configuration = parts.configuration();
+    configuration.use(settings);
+    if (always) {
+      configuration.markAsUnread();
+    }
+    if (!parts.postmaster().isAlive()
+        || parts.state().isBeingCreated()
+        || parts.directory().state() != Server.DataDirectory.VALID) {
+      return;
+    }
+    if (!configuration.knowsSynchronousNames()) {
+      throw new PortFailure.Unavailable(
+          "waiting for PostgreSQL to report synchronous_standby_names");
+    }
+    boolean replica = parts.directory().hasStandbySignal();
+    if (replica && !configuration.knowsUpstream() && hasNoUpstream()) {
+      configuration.adoptWithoutUpstream();
+    }
+    boolean decided = !replica || configuration.knowsUpstream();
+    reloadIf(decided ? configuration.write(replica) : always);
+  }
+
+  /** False while that is unknown. */
+  private boolean hasNoUpstream() {
+    try {
+      return parts.state().get() == ServerState.RUNNING
+          && (parts.queries().sleepsWithoutUpstream() || parts.queries().pausesWithoutUpstream());
+    } catch (SQLException e) {
+      return false;
     }
   }
 
@@ -67,7 +86,7 @@ public final class ConfigurationReload {
   }
 
   private void reloadIf(boolean changed) {
-    if (changed && parts.postmaster().isAlive()) {
+    if (changed && parts.postmaster().handlesReload()) {
       loadedBefore = loadedAt();
       // Marked before the signal, so that files which another task writes meanwhile stay unread.
       parts.configuration().markAsRead();

@@ -31,7 +31,6 @@ final class RepeatedCheck {
   private final Supplier<DynamicSettings> settings;
   private final Supplier<Optional<Impairment>> check;
   private final Impairment whileHanging;
-  private final BooleanSupplier isQueued;
   private Optional<Impairment> failure = Optional.empty();
   private Duration lasted = Duration.ZERO;
   private Optional<Ended> ended = Optional.empty();
@@ -41,19 +40,16 @@ final class RepeatedCheck {
   /**
    * @param check one attempt; empty if it passes
    * @param whileHanging what an attempt means that has not returned
-   * @param isQueued asked every second of an attempt: whether it waits behind work that advances
    */
   RepeatedCheck(
       World world,
       Supplier<DynamicSettings> settings,
       Supplier<Optional<Impairment>> check,
-      Impairment whileHanging,
-      BooleanSupplier isQueued) {
+      Impairment whileHanging) {
     this.world = world;
     this.settings = settings;
     this.check = check;
     this.whileHanging = whileHanging;
-    this.isQueued = isQueued;
   }
 
   /** Makes attempts while {@code applies}, until {@code closed}. */
@@ -77,17 +73,10 @@ final class RepeatedCheck {
   private void attempt(TaskGroup group) {
     var result = new AtomicReference<Impairment>();
     Task attempt = group.spawn("health check", () -> check.get().ifPresent(result::set));
-    boolean onlyQueued = false;
     for (Duration hung = STEP; !attempt.join(STEP); hung = hung.plus(STEP)) {
-      if (isQueued.getAsBoolean()) {
-        onlyQueued = deductQueuedStep();
-      } else {
-        onlyQueued = false;
-        waited(hung);
-      }
+      waited(hung);
     }
-    Optional.ofNullable(onlyQueued ? null : result.get())
-        .ifPresentOrElse(this::failed, this::passed);
+    Optional.ofNullable(result.get()).ifPresentOrElse(this::failed, this::passed);
   }
 
   private Duration interval() {
@@ -108,16 +97,6 @@ final class RepeatedCheck {
     } else if (!isFailing() || hung.compareTo(LONGEST_UNREPORTED) >= 0) {
       passed();
     }
-  }
-
-  /**
-   * Does not reset the time, or occasional work would excuse a server that mostly hangs.
-   *
-   * @return whether no time is left that counts as a failure
-   */
-  private synchronized boolean deductQueuedStep() {
-    lasted = lasted.minus(min(lasted, STEP));
-    return lasted.isZero();
   }
 
   private synchronized void failed(Impairment found) {

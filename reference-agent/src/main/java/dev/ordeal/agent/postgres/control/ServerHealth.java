@@ -64,12 +64,11 @@ public final class ServerHealth {
     this.queries = ports.queries();
     this.settings = ports.configuration()::dynamic;
     this.state = state;
-    var queue = new ConnectionQueue(postmaster);
-    this.disk = new RepeatedCheck(world, settings, this::flush, NO_FLUSH, () -> false);
+    this.disk = new RepeatedCheck(world, settings, this::flush, NO_FLUSH);
     this.checks =
         List.of(
-            new RepeatedCheck(world, settings, this::logIn, SLOW_LOGIN, () -> false),
-            new RepeatedCheck(world, settings, this::connect, NO_CONNECTION, queue::advances),
+            new RepeatedCheck(world, settings, this::logIn, SLOW_LOGIN),
+            new RepeatedCheck(world, settings, this::connect, NO_CONNECTION),
             disk);
   }
 
@@ -104,13 +103,17 @@ public final class ServerHealth {
     }
   }
 
-  /** Errors that every start and stop causes are not reported. */
+  /** Whether the server has answered with an error that no start or stop causes. */
+  static boolean isRefusal(SQLException error) {
+    return !hasState(error, List.of("08", "57P"));
+  }
+
   synchronized void queryFailed(SQLException error) {
     role = Optional.empty();
     queryFailure =
-        hasState(error, List.of("08", "57P"))
-            ? Optional.empty()
-            : Optional.of(described(Kind.WARNING, "the agent cannot query postgres", error));
+        isRefusal(error)
+            ? Optional.of(described(Kind.WARNING, "the agent cannot query postgres", error))
+            : Optional.empty();
   }
 
   public void close() {

@@ -22,6 +22,9 @@ public final class ServerInspection {
   private volatile Optional<Inspected> last = Optional.empty();
   private volatile boolean replayPaused;
 
+  /** Whether the server has answered the last query with an error. */
+  private volatile boolean refused;
+
   /** The number of server starts at this agent's request to promote, until it shows no effect. */
   private volatile Optional<Long> promotionRequested = Optional.empty();
 
@@ -75,6 +78,7 @@ public final class ServerInspection {
 
   /** Empty without an answer. */
   private Optional<Server> running() {
+    refused = false;
     try {
       Moment asked = parts.world().monotonic();
       ServerAnswer answer = parts.query(LocalQueries.Session.HEARTBEAT);
@@ -104,6 +108,7 @@ public final class ServerInspection {
                   names.effectiveAt(answer, asked)));
       return Optional.of(parts.written().in(seen));
     } catch (SQLException e) {
+      refused = ServerHealth.isRefusal(e);
       parts.health().queryFailed(e);
       if (LocalQueries.CANNOT_CONNECT_NOW.equals(e.getSQLState())) {
         parts.state().rejected(parts.world().monotonic());
@@ -130,9 +135,16 @@ public final class ServerInspection {
         });
   }
 
-  /** A server that has not answered since its start. */
+  /** A server that has not answered since its start. It may serve others, but refuse the agent. */
   private Server starting() {
-    return withoutAnswer(parts.state().unlessTransitional(ServerState.STARTING), Optional.empty());
+    Server server =
+        withoutAnswer(parts.state().unlessTransitional(ServerState.STARTING), Optional.empty());
+    boolean isPrimary =
+        refused
+            && !server.data().standbySignal()
+            && parts.postmaster().takesConnections()
+            && parts.directory().control().filter(ControlData::isInProduction).isPresent();
+    return isPrimary ? server.promoted() : server;
   }
 
   private Server down() {

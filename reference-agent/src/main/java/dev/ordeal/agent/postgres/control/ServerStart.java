@@ -63,10 +63,13 @@ public final class ServerStart {
     parts.directory().writeStandbySignal(replica);
     parts.configuration().write(replica);
     if (!mayStart.getAsBoolean()) {
-      throw new PortFailure.Refused(
-          "did not start PostgreSQL as a primary: this node has lost the leader key");
+      throw keyLost();
     }
-    launch(replica ? parts.directory().control() : Optional.empty(), ServerState.STARTING, limit);
+    launch(
+        replica ? parts.directory().control() : Optional.empty(),
+        ServerState.STARTING,
+        limit,
+        mayStart);
     parts.state().become(ServerState.RUNNING);
     parts.callbacks().run("on_start", replica ? MemberRole.REPLICA : MemberRole.PRIMARY);
   }
@@ -77,19 +80,29 @@ public final class ServerStart {
    * @param control control data of a replica: some parameters must not be lower than on its primary
    */
   public void launch(Optional<ControlData> control, ServerState starting, Duration limit) {
+    launch(control, starting, limit, () -> true);
+  }
+
+  private void launch(
+      Optional<ControlData> control, ServerState starting, Duration limit, BooleanSupplier mayRun) {
     List<String> commandLine = parts.configuration().commandLine(control);
     reload.onServerStart();
     // A connection to the previous server process would fail once and look like a missing answer.
     parts.queries().close();
     parts.state().starting(starting);
     parts.postmaster().start(commandLine);
+    // The key may have been released while the launch waited for a disk.
+    if (!mayRun.getAsBoolean()) {
+      parts.postmaster().killAll();
+      throw keyLost();
+    }
     Moment end = parts.world().monotonic().plus(limit);
     while (!parts.postmaster().takesConnections()) {
       if (!parts.postmaster().isAlive()) {
         // If the server was stopped meanwhile, no parameter was rejected.
         if (parts.state().get() == starting) {
           if (parts.configuration().omitRejected(commandLine)) {
-            launch(control, starting, limit);
+            launch(control, starting, limit, mayRun);
             return;
           }
           parts.state().become(ServerState.START_FAILED);
@@ -101,6 +114,11 @@ public final class ServerStart {
       }
       parts.pauseBetweenChecks();
     }
+  }
+
+  private static PortFailure keyLost() {
+    return new PortFailure.Refused(
+        "did not start PostgreSQL as a primary: this node has lost the leader key");
   }
 
   private String missingFile() {

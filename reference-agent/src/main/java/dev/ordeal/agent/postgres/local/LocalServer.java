@@ -29,8 +29,8 @@ public record LocalServer(
         new LocalAddress(
             settings,
             () ->
-                SocketDirectory.of(
-                    postmaster.socketDirectory(), configuration.socketDirectories()));
+                SocketDirectory.of(postmaster.socketDirectory(), configuration.socketDirectories()),
+            postmaster::socketDirectory);
     var titles = new ProcessTitles(postmaster);
     var sessions = ServerSessions.to(settings, address, titles);
     var slotCopies = new SlotCopies(settings, directory);

@@ -262,6 +262,18 @@ public final class Postmaster implements ServerProcess {
   }
 
   @Override
+  public boolean handlesReload() {
+    try {
+      return server
+          .flatMap(ServerIdentity::postmaster)
+          .filter(ProcessStatus::handlesHangup)
+          .isPresent();
+    } catch (UncheckedIOException unknown) {
+      return false;
+    }
+  }
+
+  @Override
   public boolean takesConnections() {
     return status()
         .filter(status -> status.equals("ready") || status.equals("standby"))
@@ -303,10 +315,5 @@ public final class Postmaster implements ServerProcess {
   @Override
   public Optional<Long> activity(boolean stopping) {
     return ServerActivity.LOCAL.of(handle(), stopping);
-  }
-
-  @Override
-  public Optional<Long> forkActivity() {
-    return handle().flatMap(ServerActivity.LOCAL::ofForks);
   }
 }

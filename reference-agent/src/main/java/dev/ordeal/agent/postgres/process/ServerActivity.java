@@ -27,9 +27,8 @@ public record ServerActivity(Path proc) {
   private static final long TICKS_PER_UNIT = 100;
 
   /** Fields of {@code /proc/PID/stat}, counted from the one after the program name. */
-  private static final int MINOR_FAULTS = 7;
-
   private static final int USER_TICKS = 11;
+
   private static final int SYSTEM_TICKS = 12;
 
   /**
@@ -54,20 +53,6 @@ public record ServerActivity(Path proc) {
   Optional<Long> ofAll(List<ProcessHandle> processes) {
     try {
       return Optional.of(processes.stream().mapToLong(this::work).sum());
-    } catch (UncheckedIOException unreadable) {
-      return Optional.empty();
-    }
-  }
-
-  /**
-   * See {@link ServerProcess#forkActivity}. Each fork write-protects the parent's memory, so page
-   * faults follow it. Unlike CPU time, they do not grow in an endless loop.
-   */
-  Optional<Long> ofForks(ProcessHandle postmaster) {
-    try {
-      return Optional.of(statFields(postmaster))
-          .filter(fields -> fields[0].equals("R") || fields[0].equals("D"))
-          .map(fields -> Long.parseLong(fields[MINOR_FAULTS]));
     } catch (UncheckedIOException unreadable) {
       return Optional.empty();
     }

@@ -50,6 +50,11 @@ public interface ServerProcess {
     return isAlive();
   }
 
+  /** As {@link #isAlive}, but false in the first moments of a start, when SIGHUP would end it. */
+  default boolean handlesReload() {
+    return isAlive();
+  }
+
   /** Whether the server accepts connections, perhaps read-only. */
   boolean takesConnections();
 
@@ -72,12 +77,4 @@ public interface ServerProcess {
    * A number that changes while the server works on its start, promotion or stop; empty if unknown.
    */
   Optional<Long> activity(boolean stopping);
-
-  /**
-   * A number that changes when the postmaster starts a process; empty if it is idle or stopped at
-   * this moment, or if that is unknown.
-   */
-  default Optional<Long> forkActivity() {
-    return Optional.empty();
-  }
 }

@@ -65,6 +65,11 @@ public record ControlData(
     return isShutDown() || state.equals("shut down in recovery");
   }
 
+  /** Whether a primary had ended its recovery when the file was last written. */
+  public boolean isInProduction() {
+    return state.equals("in production");
+  }
+
   /** Whether it last ran as a replica. */
   public boolean wasReplica() {
     return state.equals("shut down in recovery") || state.equals("in archive recovery");

@@ -14,6 +14,7 @@ import dev.ordeal.agent.policy.model.Stall;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -147,6 +148,20 @@ class JobStalledTest {
     decides(stopping, "job-under-way");
     decides(stopping.noLeader(), "job-stalled", INTERRUPT);
     decides(stopping.standbySignal(), "job-under-way");
+  }
+
+  /** The job hangs in a file operation, before there is a server whose health could be checked. */
+  @Test
+  void a_primary_that_is_not_launched_for_a_time_to_live_yields_to_a_healthy_node() {
+    for (Job.Kind kind : List.of(Job.Kind.START, Job.Kind.RESTART)) {
+      Seen hanging = stalled(kind, 30).server(ServerState.CRASHED);
+      assertThat(PeersToAsk.addresses(hanging.now())).containsOnlyKeys("node2", "node3");
+      decides(besideReplica(hanging), "job-stalled", new Action.Demote(StopMode.IMMEDIATE, true));
+      decides(besideReplica(stalled(kind, 29).server(ServerState.CRASHED)), "job-under-way");
+      decides(
+          besideReplica(stalled(kind, 30).server(ServerState.CRASHED).peersImpaired()),
+          "job-under-way");
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.rules;
 import static dev.ordeal.agent.policy.Decisions.decides;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.MemoryUpdate;
 import dev.ordeal.agent.policy.PeersToAsk;
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.Settings;
@@ -128,6 +129,22 @@ final class ServerSilentTest {
   void an_agent_that_is_locked_out_from_its_start_says_so() {
     assertThat(impaired(Impairment.Kind.WARNING).server(ServerState.STARTING).decision().reason())
         .isEqualTo("postgres is starting; why");
+  }
+
+  @Test
+  void a_primary_that_starts_on_a_hung_disk_does_not_wait_for_primary_start_timeout() {
+    assertThat(PeersToAsk.addresses(starting(Impairment.Kind.FAULT).now()))
+        .containsOnlyKeys("node2", "node3");
+    decides(
+        starting(Impairment.Kind.FAULT).answers("node2", false, 1000), "server-starting", GIVE_UP);
+    decides(
+        starting(Impairment.Kind.FAULT).peersImpaired().answers("node2", false, 1000),
+        "server-starting");
+  }
+
+  private static Seen starting(Impairment.Kind kind) {
+    Seen seen = impaired(kind).server(ServerState.STARTING).job(Job.Kind.START);
+    return seen.remembers(MemoryUpdate.after(seen.now()));
   }
 
   private static Seen impairedCandidate() {

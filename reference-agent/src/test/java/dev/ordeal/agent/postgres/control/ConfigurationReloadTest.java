@@ -2,6 +2,7 @@ package dev.ordeal.agent.postgres.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.agent.configuration.DynamicReader;
 import dev.ordeal.agent.configuration.ReadingLocal;
@@ -26,20 +27,34 @@ final class ConfigurationReloadTest {
   private ServerComponents parts;
   private ConfigurationReload reload;
 
-  /** Replaces the server by a program that sleeps, and pg_ctl by one that records its signals. */
+  /** Replaces the server by a shell, and pg_ctl by a program that records its signals. */
   @BeforeEach
   void startServer() throws IOException {
     Files.createDirectories(folder.resolve("data/global"));
     Files.createDirectories(folder.resolve("bin"));
     Files.writeString(folder.resolve("data/PG_VERSION"), "17\n");
     Files.writeString(folder.resolve("data/global/pg_control"), "");
-    Path program = Files.createSymbolicLink(folder.resolve("postgres"), Path.of("/bin/sleep"));
+    String server =
+        """
+        cd "$0"
+        until [ -e proceed ]; do sleep 0.02; done
+        trap : HUP
+        touch handles-signals
+        while [ -e proceed ]; do sleep 0.1; done
+        """;
     var local =
         LocalServer.of(
             RealWorld.of(1), Servers.onSocket(folder, Servers.by("true", false, Map.of())));
     parts = local.parts();
     reload = new ConfigurationReload(parts);
-    local.postmaster().run(List.of(program.toString(), "60"));
+    local
+        .postmaster()
+        .run(List.of("env", "--default-signal=HUP", "sh", "-c", server, folder.toString()));
+  }
+
+  private void installSignalHandlers() throws IOException {
+    Files.createFile(folder.resolve("proceed"));
+    await().until(() -> Files.exists(folder.resolve("handles-signals")));
   }
 
   @AfterEach
@@ -55,7 +70,8 @@ final class ConfigurationReloadTest {
   }
 
   private List<String> signals() throws IOException {
-    return Files.readAllLines(folder.resolve("signals"));
+    Path file = folder.resolve("signals");
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
   }
 
   /** The program has no socket in this folder, so the reload reads nothing from a server. */
@@ -73,6 +89,7 @@ final class ConfigurationReloadTest {
 
   @Test
   void a_reload_that_failed_is_requested_again_although_no_file_changes() throws IOException {
+    installSignalHandlers();
     pgCtlExitsWith(1);
     assertThatThrownBy(() -> reload.configure(workMemory("8MB"), false))
         .isInstanceOf(PortFailure.Unavailable.class)
@@ -84,5 +101,19 @@ final class ConfigurationReloadTest {
     assertThat(signals()).containsExactly("HUP", "HUP");
     reload.configure(workMemory("8MB"), false);
     assertThat(signals()).containsExactly("HUP", "HUP");
+  }
+
+  /** The default action of SIGHUP would end the postmaster. */
+  @Test
+  void a_reload_waits_until_a_starting_server_handles_the_signal() throws IOException {
+    pgCtlExitsWith(0);
+    reload.configure(workMemory("8MB"), false);
+    assertThat(signals()).isEmpty();
+
+    installSignalHandlers();
+    assertThat(parts.configuration().isPending()).isTrue();
+    reload.configure(workMemory("8MB"), false);
+    assertThat(signals()).containsExactly("HUP");
+    assertThat(parts.configuration().isPending()).isFalse();
   }
 }

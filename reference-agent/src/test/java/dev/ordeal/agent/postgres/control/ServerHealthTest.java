@@ -25,12 +25,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the default settings: a timeout of 30 s, and a check every 10 s. */
@@ -44,7 +41,6 @@ final class ServerHealthTest {
     final ServerHealth health;
     String hanging = "";
     boolean connectionsTimeOut;
-    Supplier<Optional<Long>> forks = Optional::empty;
 
     Node(World world) {
       this.world = world;
@@ -72,9 +68,6 @@ final class ServerHealthTest {
 
     private Object call(String method) throws Exception {
       calls.add(method);
-      if (method.equals("forkActivity")) {
-        return forks.get();
-      }
       if (connectionsTimeOut && method.equals("answersNewConnection")) {
         world.sleep(Duration.ofSeconds(5));
         return false;
@@ -175,30 +168,11 @@ final class ServerHealthTest {
   }
 
   @Test
-  void a_queue_of_connections_is_no_fault_until_it_stops_advancing() {
+  void connections_that_keep_timing_out_are_a_fault() {
     on(node -> {
-      var forks = new AtomicLong();
       node.connectionsTimeOut = true;
-      node.forks = () -> Optional.of(forks.incrementAndGet());
-      for (int second = 0; second < 100; second++) {
-        assertThat(node.after(1)).isEmpty();
-      }
-
-      node.forks = () -> Optional.of(forks.get());
-      assertThat(node.isOverdueAfter(50)).isTrue();
-    });
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3, true", "9, false"})
-  void connections_are_queued_only_if_the_postmaster_is_mostly_busy(
-      int busyOfTen, boolean overdue) {
-    on(node -> {
-      var forks = new AtomicLong();
-      node.connectionsTimeOut = true;
-      node.forks =
-          () -> Optional.of(forks.incrementAndGet()).filter(count -> count % 10 < busyOfTen);
-      assertThat(node.isOverdueAfter(80)).isEqualTo(overdue);
+      assertThat(node.isOverdueAfter(30)).isFalse();
+      assertThat(node.isOverdueAfter(20)).isTrue();
     });
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.agent.postgres.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.agent.configuration.DynamicReader;
 import dev.ordeal.agent.configuration.ReadingLocal;
@@ -111,6 +112,20 @@ final class ServerStartTest {
       parts.configuration().use(with("timezone", "UTC"));
       parts.configuration().write(false);
       assertThat(main()).contains("timezone = 'UTC'");
+    } finally {
+      parts.postmaster().killAll();
+    }
+  }
+
+  /** The leader key may have been released while the launch waited for a disk. */
+  @Test
+  void a_primary_is_killed_if_its_node_has_lost_the_key_during_the_launch() throws IOException {
+    program("#!/bin/sh\nexec sleep 60\n");
+    try {
+      assertThatThrownBy(() ->
+              serverStart.asPrimary(Duration.ofSeconds(2), () -> !parts.postmaster().isAlive()))
+          .hasMessageContaining("lost the leader key");
+      await().until(() -> !parts.postmaster().isAlive());
     } finally {
       parts.postmaster().killAll();
     }

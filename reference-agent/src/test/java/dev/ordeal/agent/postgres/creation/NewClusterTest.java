@@ -46,7 +46,9 @@ final class NewClusterTest {
   private NewCluster cluster(BootstrapSection bootstrap) {
     ServerSettings settings = Servers.in(folder, bootstrap);
     return new NewCluster(
-        settings, new DataDirectory(data()), new LocalAddress(settings, () -> folder));
+        settings,
+        new DataDirectory(data()),
+        new LocalAddress(settings, () -> folder, Optional::empty));
   }
 
   private void writeForRecovery(BootstrapSection bootstrap) {

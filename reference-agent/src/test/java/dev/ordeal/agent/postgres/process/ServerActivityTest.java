@@ -10,8 +10,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A shell with one child stands in for the postmaster, a directory for {@code /proc}. */
 final class ServerActivityTest {
@@ -55,17 +53,6 @@ final class ServerActivityTest {
     assertThat(activity()).contains(7L);
     write(startup, "io", "rchar: 8192\nwchar: 4096\n");
     assertThat(activity()).contains(3L);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"R, true", "D, true", "S, false", "T, false"})
-  void forks_are_measured_only_while_the_postmaster_is_busy(String state, boolean busy)
-      throws IOException {
-    var activity = new ServerActivity(proc);
-    assertThat(activity.ofForks(postmaster.toHandle())).isEmpty();
-    write(postmaster.toHandle(), "stat", "1 (postgres) " + state + " 0 0 0 0 0 0 42 0 0 0 0 0 0");
-    assertThat(activity.ofForks(postmaster.toHandle()))
-        .isEqualTo(busy ? Optional.of(42L) : Optional.empty());
   }
 
   @Test
