@@ -216,7 +216,7 @@ public final class Agent {
     keeper.cycleEnded();
     boolean jobActive = seen.job().isPresent() || jobs.begun() != jobsBefore;
     publish(seen, outcome, seen.isNamedLeader() || tookKey, jobActive);
-    return CyclePace.due(seen, keeper.view(), jobs.current().isPresent());
+    return memberKey.dueBy(CyclePace.due(seen, keeper.view(), jobs.current().isPresent()));
   }
 
   /** Runs the callbacks for role changes that no job causes; jobs run their own. */

@@ -3,13 +3,18 @@ package dev.ordeal.agent.cycle;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Observation;
+import java.time.Duration;
 import java.util.List;
 
 /**
  * Writes the keys whose values the policy does not supply. Each method returns whether the store
- * has the value now.
+ * has the value now, or a sufficiently recent one.
  */
-record DerivedKeys(AgentParts parts, AgentState agentState) {
+record DerivedKeys(AgentParts parts, AgentState agentState, PositionPace statusPace) {
+  DerivedKeys(AgentParts parts, AgentState agentState) {
+    this(parts, agentState, new PositionPace());
+  }
+
   /** A value written in the meantime takes precedence. */
   boolean restoreConfiguration(Observation seen) {
     boolean restored =
@@ -30,7 +35,18 @@ record DerivedKeys(AgentParts parts, AgentState agentState) {
             seen.server().wal().position(),
             SlotPositions.of(seen, agentState.slots()),
             agentState.retention().published(seen));
-    return status.equals(seen.store().status()) || parts.dcs().writeStatus(status, seen.me());
+    ClusterStatus stored = seen.store().status();
+    Duration interval = seen.settings().timing().loopWait();
+    if (status.equals(stored)
+        || (status.onlyAdvances(stored)
+            && statusPace.postponedUntil(seen.now(), interval).isPresent())) {
+      return true;
+    }
+    boolean written = parts.dcs().writeStatus(status, seen.me());
+    if (written) {
+      statusPace.written(seen.now());
+    }
+    return written;
   }
 
   boolean writeHistory(Observation seen) {

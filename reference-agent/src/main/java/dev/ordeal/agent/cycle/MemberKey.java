@@ -1,9 +1,13 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.takeover.Suspicion;
+import dev.ordeal.world.Moment;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,13 +15,21 @@ import java.util.Optional;
  * Writes this node's member key if the store has another value or lease. It compares with the
  * store's present value, not with the last one written: a request that timed out may take effect
  * after a later one.
+ *
+ * <p>New WAL positions alone are written once per {@code loop_wait}. The leader's position is in
+ * the key {@code status}, so its member key repeats it only once per {@code ttl}.
  */
 final class MemberKey {
+  private static final List<String> POSITIONS =
+      List.of("xlog_location", "receive_lsn", "replay_lsn");
+
+  private final PositionPace pace = new PositionPace();
   private final AgentParts parts;
   private final AgentState agentState;
   private final LeaseKeeper keeper;
   private final PendingRequests pending;
   private Optional<NodeSnapshot.ScheduledRestart> reported = Optional.empty();
+  private Optional<Moment> postponedUntil = Optional.empty();
 
   MemberKey(AgentParts parts, AgentState agentState, LeaseKeeper keeper, PendingRequests pending) {
     this.parts = parts;
@@ -31,7 +43,13 @@ final class MemberKey {
     return reported;
   }
 
+  /** {@code next}, or the earlier moment at which postponed positions are to be written. */
+  Moment dueBy(Moment next) {
+    return postponedUntil.filter(next::isAfter).orElse(next);
+  }
+
   void write(Observation seen) {
+    postponedUntil = Optional.empty();
     Optional<NodeSnapshot.ScheduledRestart> scheduled = pending.scheduled();
     write(seen, scheduled);
     reported = scheduled;
@@ -58,11 +76,33 @@ final class MemberKey {
             || PlainValues.areSame(value, there.get().written()))) {
       return;
     }
+    if (there.filter(member -> differsOnlyInPositions(value, member.written())).isPresent()) {
+      postponedUntil = pace.postponedUntil(seen.now(), interval(seen));
+      if (postponedUntil.isPresent()) {
+        return;
+      }
+    }
     try {
       parts.dcs().writeMember(seen.me(), value, lease.get());
+      pace.written(seen.now());
     } catch (PortFailure e) {
       parts.log().warning(e.getMessage());
     }
+  }
+
+  private static Duration interval(Observation seen) {
+    DynamicSettings.Timing timing = seen.settings().timing();
+    return seen.leads() && seen.server().isPrimary() ? timing.timeToLive() : timing.loopWait();
+  }
+
+  /** That a position appears or disappears is a change of state: votes depend on it. */
+  private static boolean differsOnlyInPositions(
+      Map<String, Object> value, Map<String, Object> stored) {
+    return value.keySet().equals(stored.keySet())
+        && value.keySet().stream()
+            .allMatch(field ->
+                POSITIONS.contains(field)
+                    || PlainValues.areSame(value.get(field), stored.get(field)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.ManualFailover;
@@ -21,6 +22,22 @@ final class Views {
 
   static StoreView ledBy(String name, LeaseId lease) {
     return of(Optional.of(new LeaderKey(name, lease, 5)), new TreeMap<>(), Optional.empty());
+  }
+
+  /** A store with a configured cluster of which only {@code member} is known. */
+  static StoreView ledBy(String name, Member member, ClusterStatus status) {
+    StoreView rest = ledBy(name);
+    return new StoreView(
+        rest.leader(),
+        new TreeMap<>(Map.of(member.name(), member)),
+        new StoreView.Configuration(Optional.of(Map.of()), 1),
+        Optional.of("71"),
+        rest.failover(),
+        rest.timelines(),
+        rest.released(),
+        status,
+        rest.sync(),
+        rest.failsafe());
   }
 
   /** A store in which a leader that hands over released its key at {@code revision}. */

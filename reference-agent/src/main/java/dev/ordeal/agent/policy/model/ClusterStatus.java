@@ -42,6 +42,16 @@ public record ClusterStatus(
     return new ClusterStatus(Optional.of(end), at, retainSlots);
   }
 
+  /**
+   * Whether it differs from {@code before} only in positions, and the leader's has not gone back.
+   */
+  public boolean onlyAdvances(ClusterStatus before) {
+    return optime.isPresent()
+        && before.optime.filter(earlier -> earlier.compareTo(optime.get()) <= 0).isPresent()
+        && slots.keySet().equals(before.slots.keySet())
+        && retainSlots.equals(before.retainSlots);
+  }
+
   ClusterStatus withSlots(Map<String, Lsn> newer) {
     SortedMap<String, Lsn> all = new TreeMap<>(slots);
     all.putAll(newer);
