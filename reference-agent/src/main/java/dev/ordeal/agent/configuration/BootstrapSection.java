@@ -40,7 +40,7 @@ public record BootstrapSection(
     Optional<CustomMethod> custom =
         method.equals("initdb")
             ? Optional.empty()
-            : CustomMethod.of(method, section.section(method));
+            : CustomMethod.ofBootstrap(method, section.section(method));
     if (!method.equals("initdb") && custom.isEmpty()) {
       section
           .section(method)

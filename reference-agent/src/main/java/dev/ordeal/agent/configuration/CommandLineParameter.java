@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A parameter that only the dynamic configuration sets, because all members must agree on it.
@@ -44,7 +45,29 @@ record CommandLineParameter(
 
   static final String WAL_KEEP_SEGMENTS = "wal_keep_segments";
   static final String WAL_KEEP_SIZE_FALLBACK = "128MB";
+  static final CommandLineParameter KEEP_SIZE =
+      new CommandLineParameter(
+          WAL_KEEP_SIZE, WAL_KEEP_SIZE_FALLBACK, "16MB or more", CommandLineParameter::walKeepSize);
+
+  static final CommandLineParameter KEEP_SEGMENTS =
+      new CommandLineParameter(
+          WAL_KEEP_SEGMENTS,
+          WAL_KEEP_SIZE_FALLBACK,
+          "1 or more",
+          CommandLineParameter::walKeepSegments);
+
   private static final long SEGMENT_MB = 16;
+
+  /**
+   * A description of the accepted values, if {@code name} is one of these parameters and rejects
+   * {@code value}.
+   */
+  static Optional<String> expected(String name, Object value) {
+    return Stream.concat(ALL.stream(), Stream.of(KEEP_SIZE, KEEP_SEGMENTS))
+        .filter(each -> each.name().equalsIgnoreCase(name) && each.reader().apply(value).isEmpty())
+        .map(CommandLineParameter::accepted)
+        .findFirst();
+  }
 
   static boolean isOne(String name) {
     return ALL.stream().anyMatch(parameter -> parameter.name().equalsIgnoreCase(name));

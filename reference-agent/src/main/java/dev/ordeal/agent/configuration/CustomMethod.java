@@ -19,7 +19,7 @@ import java.util.SortedMap;
  * @param noLeader whether it works without a running member
  * @param keepExistingRecoveryConf whether the command writes the recovery parameters itself
  * @param recoveryConf recovery parameters for the first start
- * @param arguments every other key, as {@code --key=value}
+ * @param arguments the keys that Patroni passes on, as {@code --key=value}
  */
 public record CustomMethod(
     String name,
@@ -30,27 +30,57 @@ public record CustomMethod(
     boolean keepExistingRecoveryConf,
     SortedMap<String, String> recoveryConf,
     List<String> arguments) {
-  private static final Set<String> OWN_KEYS =
+  /** The keys that Patroni does not pass to the command of a bootstrap method. */
+  private static final Set<String> OWN_OF_BOOTSTRAP =
       Set.of(
           "command",
           "no_params",
-          "keep_data",
-          "no_leader",
-          "no_master",
           "keep_existing_recovery_conf",
-          "recovery_conf");
+          "recovery_conf",
+          "scope",
+          "datadir");
+
+  /** Those of a replica method, without and with {@code no_params}. */
+  private static final Set<String> OWN_OF_REPLICA =
+      Set.of("command", "scope", "role", "datadir", "connstring");
+
+  private static final Set<String> OWN_WITHOUT_PARAMETERS =
+      Set.of("command", "no_params", "no_leader", "no_master", "keep_data");
 
   public CustomMethod {
     arguments = List.copyOf(arguments);
   }
 
-  static CustomMethod of(String name, Section section, String command) {
+  /** One of {@code create_replica_methods}; its default command is its name. */
+  static CustomMethod ofReplica(String name, Section section) {
+    boolean bare = section.value("no_params").flatMap(LenientValues::truth).orElse(false);
+    return of(
+        name,
+        section,
+        section.text("command", name),
+        bare ? OWN_WITHOUT_PARAMETERS : OWN_OF_REPLICA);
+  }
+
+  /** A bootstrap method; empty without a command. */
+  static Optional<CustomMethod> ofBootstrap(String name, Section section) {
+    return section.text("command").map(command -> of(name, section, command, OWN_OF_BOOTSTRAP));
+  }
+
+  /** Scripts that were written for Patroni expect Python's spelling of a boolean. */
+  private static String argument(Object value) {
+    if (value instanceof Boolean truth) {
+      return truth ? "True" : "False";
+    }
+    return LenientValues.text(value);
+  }
+
+  private static CustomMethod of(String name, Section section, String command, Set<String> own) {
     List<String> arguments = new ArrayList<>();
     section
         .values()
         .forEach((key, value) -> {
-          if (!OWN_KEYS.contains(key)) {
-            arguments.add("--" + key + "=" + LenientValues.text(value));
+          if (!own.contains(key)) {
+            arguments.add("--" + key + "=" + argument(value));
           }
         });
     return new CustomMethod(
@@ -76,10 +106,5 @@ public record CustomMethod(
       commandLine.addAll(own);
     }
     return commandLine;
-  }
-
-  /** The method in {@code section}; empty without a command. */
-  static Optional<CustomMethod> of(String name, Section section) {
-    return section.text("command").map(command -> of(name, section, command));
   }
 }

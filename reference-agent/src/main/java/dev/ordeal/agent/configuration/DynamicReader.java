@@ -16,6 +16,7 @@ import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -93,6 +94,28 @@ public final class DynamicReader {
    * @param known the parameters that the installed server accepts
    */
   public static Reading read(
+      Map<String, Object> configKey,
+      Map<String, Object> before,
+      LocalConfiguration local,
+      boolean foreignMembers,
+      KnownParameters known) {
+    List<String> warnings = new ArrayList<>();
+    Map<String, Object> valid = new LinkedHashMap<>(configKey);
+    Map<String, Object> section =
+        PreviousParameters.kept(postgresqlOf(configKey), postgresqlOf(before), known, warnings);
+    if (!warnings.isEmpty()) {
+      valid.put("postgresql", section);
+    }
+    Reading reading = readOrKeep(valid, before, local, foreignMembers, known);
+    warnings.addAll(reading.warnings());
+    return new Reading(reading.settings(), warnings, reading.configuration());
+  }
+
+  private static Map<String, Object> postgresqlOf(Map<String, Object> configKey) {
+    return LenientValues.mapOf(LenientValues.mapOf(configKey).getOrDefault("postgresql", Map.of()));
+  }
+
+  private static Reading readOrKeep(
       Map<String, Object> configKey,
       Map<String, Object> before,
       LocalConfiguration local,
@@ -303,8 +326,20 @@ public final class DynamicReader {
       SortedMap<String, String> amongOthers, Optional<StandbyCluster> standbyCluster) {
     SortedMap<String, String> recovery = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     recovery.putAll(amongOthers.isEmpty() ? postgresql.textsByName("recovery_conf") : amongOthers);
-    recovery.keySet().removeAll(OWN_RECOVERY_PARAMETERS);
+    recovery
+        .keySet()
+        .removeIf(name -> OWN_RECOVERY_PARAMETERS.contains(name.toLowerCase(Locale.ROOT)));
+    recovery.entrySet().removeIf(each -> isIgnoredTarget(each.getKey(), each.getValue()));
     standbyCluster.ifPresent(cluster -> recovery.putAll(cluster.recoveryParameters()));
     return known.accepted("postgresql.recovery_conf", recovery, warnings);
+  }
+
+  /** A replica always follows the latest timeline to its end; targets belong to a bootstrap. */
+  private boolean isIgnoredTarget(String name, String value) {
+    boolean isTarget = name.toLowerCase(Locale.ROOT).startsWith("recovery_target");
+    if (isTarget && !value.isEmpty() && !value.equals("latest")) {
+      warnings.add("`" + name + "` is ignored: a replica has no recovery target");
+    }
+    return isTarget;
   }
 }

@@ -100,14 +100,15 @@ public final class EffectivePostgresql {
       }
     });
     for (CommandLineParameter each : CommandLineParameter.ALL) {
-      Object value = written.get(each.name());
-      Optional<String> read = value == null ? Optional.empty() : each.reader().apply(value);
-      if (value != null && read.isEmpty()) {
-        warnings.add(rejected(each.name(), value, each.accepted(), each.fallback()));
-      }
-      parameters.put(each.name(), read.orElse(each.fallback()));
+      parameters.put(each.name(), accepted(each, written, warnings));
     }
-    parameters.put(CommandLineParameter.WAL_KEEP_SIZE, walKeepSize(written, warnings));
+    boolean inSegments = !written.containsKey(CommandLineParameter.WAL_KEEP_SIZE);
+    parameters.put(
+        CommandLineParameter.WAL_KEEP_SIZE,
+        accepted(
+            inSegments ? CommandLineParameter.KEEP_SEGMENTS : CommandLineParameter.KEEP_SIZE,
+            written,
+            warnings));
     return parameters;
   }
 
@@ -116,29 +117,20 @@ public final class EffectivePostgresql {
     return values.stream().map(LenientValues::text).collect(Collectors.joining(", "));
   }
 
-  private static String walKeepSize(SortedMap<String, Object> written, List<String> warnings) {
-    Object size = written.get(CommandLineParameter.WAL_KEEP_SIZE);
-    Object segments = written.get(CommandLineParameter.WAL_KEEP_SEGMENTS);
-    String fallback = CommandLineParameter.WAL_KEEP_SIZE_FALLBACK;
-    Optional<String> read = Optional.empty();
-    if (size != null) {
-      read = CommandLineParameter.walKeepSize(size);
-      if (read.isEmpty()) {
-        warnings.add(rejected(CommandLineParameter.WAL_KEEP_SIZE, size, "16MB or more", fallback));
-      }
-    } else if (segments != null) {
-      read = CommandLineParameter.walKeepSegments(segments);
-      if (read.isEmpty()) {
-        warnings.add(
-            rejected(CommandLineParameter.WAL_KEEP_SEGMENTS, segments, "1 or more", fallback));
-      }
+  private static String accepted(
+      CommandLineParameter parameter, SortedMap<String, Object> written, List<String> warnings) {
+    Object value = written.get(parameter.name());
+    Optional<String> read = Optional.ofNullable(value).flatMap(parameter.reader());
+    if (value != null && read.isEmpty()) {
+      warnings.add(
+          "`postgresql.parameters.%s` is `%s`; expected %s; using %s"
+              .formatted(
+                  parameter.name(),
+                  LenientValues.text(value),
+                  parameter.accepted(),
+                  parameter.fallback()));
     }
-    return read.orElse(fallback);
-  }
-
-  private static String rejected(String name, Object value, String accepted, String fallback) {
-    return "`postgresql.parameters.%s` is `%s`; expected %s; using %s"
-        .formatted(name, LenientValues.text(value), accepted, fallback);
+    return read.orElse(parameter.fallback());
   }
 
   private static SortedMap<String, Object> byName(@org.jspecify.annotations.Nullable Object value) {

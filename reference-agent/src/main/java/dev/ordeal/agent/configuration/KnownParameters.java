@@ -99,6 +99,13 @@ public final class KnownParameters {
     return accepted;
   }
 
+  /** A description of the values that the server accepts, if it would reject this one. */
+  Optional<String> expected(String name, String value) {
+    return Optional.ofNullable(rules.get(name))
+        .filter(rule -> rule.accepted(value).isEmpty())
+        .map(ParameterRule::expected);
+  }
+
   private String suggestion(String name) {
     return Suggestion.nearest(name, rules.keySet())
         .map(known -> "; did you mean `" + known + "`?")

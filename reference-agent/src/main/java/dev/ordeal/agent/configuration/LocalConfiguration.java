@@ -38,6 +38,24 @@ public record LocalConfiguration(
     postgresqlAsWritten = Collections.unmodifiableMap(new LinkedHashMap<>(postgresqlAsWritten));
   }
 
+  /** This configuration with another {@link #postgresqlAsWritten}. */
+  public LocalConfiguration withPostgresqlAsWritten(Map<String, Object> section) {
+    return new LocalConfiguration(
+        scope,
+        name,
+        namespace,
+        log,
+        restApi,
+        ctl,
+        dcs,
+        dcsWarning,
+        bootstrap,
+        postgresql,
+        watchdog,
+        tags,
+        section);
+  }
+
   /** Empty, with the problems noted, if any part is invalid. */
   static Optional<LocalConfiguration> of(Section root, java.nio.file.Path home) {
     Optional<String> scope = root.needText("scope", "set it to the name of the cluster");

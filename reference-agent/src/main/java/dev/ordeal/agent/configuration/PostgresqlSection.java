@@ -227,9 +227,7 @@ public record PostgresqlSection(
     SortedMap<String, CustomMethod> methods = new TreeMap<>();
     for (String name : names) {
       if (!name.equals("basebackup")) {
-        Section method = section.section(name);
-        // The default command of a method is its name.
-        methods.put(name, CustomMethod.of(name, method, method.text("command", name)));
+        methods.put(name, CustomMethod.ofReplica(name, section.section(name)));
       }
     }
     return methods;

@@ -30,6 +30,10 @@ public record ServerUser(
           "channel_binding",
           "sslnegotiation");
 
+  /** From the weakest to the strongest. */
+  private static final List<String> SSL_MODES =
+      List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full");
+
   public ServerUser {
     options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
   }
@@ -39,7 +43,34 @@ public record ServerUser(
     for (String option : OPTIONS) {
       section.text(option).ifPresent(value -> options.put(option, value));
     }
+    check(section, options);
     return new ServerUser(section.text("username"), section.text("password"), options);
+  }
+
+  /** Rejects what libpq rejects, and what the agent's own connections cannot do. */
+  private static void check(Section section, SortedMap<String, String> options) {
+    boolean systemRoots = "system".equals(options.get("sslrootcert"));
+    if (systemRoots) {
+      options.putIfAbsent("sslmode", "verify-full");
+    }
+    String mode = options.getOrDefault("sslmode", "prefer");
+    if (!SSL_MODES.contains(mode)) {
+      section.wrong("sslmode", "expected one of " + String.join(", ", SSL_MODES));
+    } else if (systemRoots && !mode.equals("verify-full")) {
+      section.wrong("sslrootcert", "it requires sslmode verify-full");
+    }
+    String negotiation = options.getOrDefault("sslnegotiation", "postgres");
+    if (!List.of("postgres", "direct").contains(negotiation)) {
+      section.wrong("sslnegotiation", "expected postgres or direct");
+    } else if (negotiation.equals("direct")
+        && SSL_MODES.indexOf(mode) < SSL_MODES.indexOf("require")) {
+      section.wrong("sslnegotiation", "it requires sslmode require, verify-ca or verify-full");
+    }
+    if (!List.of("disable", "prefer").contains(options.getOrDefault("gssencmode", "prefer"))) {
+      section.wrong(
+          "gssencmode",
+          "expected disable or prefer; the agent's own connections are encrypted only by TLS");
+    }
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.ordeal.agent.configuration.DynamicReader;
 import dev.ordeal.agent.configuration.EffectivePostgresql;
 import dev.ordeal.agent.configuration.KnownParameters;
 import dev.ordeal.agent.configuration.LocalConfiguration;
+import dev.ordeal.agent.configuration.PreviousParameters;
 import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.cycle.SettingsReader;
 import dev.ordeal.agent.policy.model.DynamicSettings;
@@ -51,12 +52,24 @@ final class NodeSettings implements SettingsReader {
       LocalConfiguration local,
       KnownParameters known) {
 
-    DynamicReader.Reading read(Map<String, Object> before) {
-      return DynamicReader.read(configuration, before, local, foreignMembers, known);
+    DynamicReader.Reading read(Map<String, Object> before, Map<String, Object> localSection) {
+      return DynamicReader.read(
+          configuration,
+          before,
+          local.withPostgresqlAsWritten(localSection),
+          foreignMembers,
+          known);
     }
   }
 
-  private record Read(Input input, DynamicReader.Reading reading, List<String> warnings) {}
+  /**
+   * @param localSection the local section {@code postgresql} as applied
+   */
+  private record Read(
+      Input input,
+      DynamicReader.Reading reading,
+      Map<String, Object> localSection,
+      List<String> warnings) {}
 
   @Override
   public synchronized DynamicSettings read(
@@ -64,11 +77,18 @@ final class NodeSettings implements SettingsReader {
     var input = new Input(configuration, foreignMembers, local.get(), known.get());
     if (last.filter(read -> read.input().equals(input)).isEmpty()) {
       List<String> reported = last.map(Read::warnings).orElse(List.of());
-      DynamicReader.Reading reading = input.read(before(input));
-      List<String> warnings = new ArrayList<>(reading.warnings());
+      List<String> warnings = new ArrayList<>();
+      Map<String, Object> localSection =
+          PreviousParameters.kept(
+              input.local().postgresqlAsWritten(),
+              last.map(Read::localSection).orElse(Map.of()),
+              input.known(),
+              warnings);
+      DynamicReader.Reading reading = input.read(before(input), localSection);
+      warnings.addAll(reading.warnings());
       warnings.addAll(applyToServer(reading.configuration(), input.local()));
       warnings.stream().filter(each -> !reported.contains(each)).forEach(log::warning);
-      last = Optional.of(new Read(input, reading, warnings));
+      last = Optional.of(new Read(input, reading, localSection, warnings));
     }
     return last.orElseThrow().reading().settings();
   }
@@ -104,7 +124,7 @@ final class NodeSettings implements SettingsReader {
                     input.foreignMembers(),
                     input.local(),
                     input.known())
-                .read(Map.of())
+                .read(Map.of(), input.local().postgresqlAsWritten())
                 .configuration());
   }
 }

@@ -239,7 +239,7 @@ class DynamicReaderTest {
     assertThat(settings.standbyCluster().orElseThrow().host()).contains("other");
     assertThat(settings.standbyCluster().orElseThrow().port()).isEqualTo(Optional.of(5433));
     assertThat(settings.postgresql().recoveryParameters())
-        .isEqualTo(Map.of("restore_command", "cp", "recovery_target_timeline", "latest"));
+        .isEqualTo(Map.of("restore_command", "cp"));
   }
 
   @Test

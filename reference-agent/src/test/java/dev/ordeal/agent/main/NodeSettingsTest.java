@@ -11,17 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class NodeSettingsTest {
   private static final Map<String, Object> MISSPELT = parameters(Map.of("work_men", "64MB"));
 
+  private static final String DESCRIBED =
+      """
+      max_connections	postmaster	Connections	INTEGER	0	1	262143	.
+      work_mem	user	Memory	INTEGER	0	64	2147483647	.
+      """;
   private static final KnownParameters KNOWN =
-      KnownParameters.of(
-          "postgres (PostgreSQL) 15.18",
-          """
-          max_connections	postmaster	Connections	INTEGER	0	1	262143	.
-          work_mem	user	Memory	INTEGER	0	64	2147483647	.
-          """);
+      KnownParameters.of("postgres (PostgreSQL) 15.18", DESCRIBED);
 
   private final KeptLog log = new KeptLog();
   private LocalConfiguration local = ReadingLocal.minimal();
@@ -164,5 +166,39 @@ final class NodeSettingsTest {
   /** Without those on the default parameters, most of which {@link #KNOWN} lacks. */
   private List<String> messagesOfSection() {
     return log.messages().stream().filter(each -> !each.contains("no such parameter")).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "work_mem, 8MB, 8 megabytes",
+    "max_connections, 500, 5",
+    "wal_level, logical, logicl"
+  })
+  void an_invalid_parameter_keeps_its_previous_value_also_after_a_restart(
+      String name, String valid, String invalid) {
+    var known =
+        KnownParameters.of(
+            "postgres (PostgreSQL) 15.18",
+            DESCRIBED + "wal_level\tpostmaster\tLog\tENUM\treplica\t\t\t.");
+    var running = new NodeSettings(() -> local, () -> known, Optional::empty, server, log);
+    Map<String, Object> wrong = parameters(Map.of(name, invalid));
+    running.read(parameters(Map.of(name, valid)), false);
+    assertThat(running.read(wrong, false).postgresql().parameters()).containsEntry(name, valid);
+    assertThat(log.messages())
+        .anyMatch(each -> each.contains(invalid) && each.endsWith("keeping the previous value"));
+    var restarted =
+        new NodeSettings(
+            () -> local, () -> known, () -> Optional.of(running.taken(wrong)), server, log);
+    assertThat(restarted.read(wrong, false).postgresql().parameters()).containsEntry(name, valid);
+  }
+
+  @Test
+  void an_invalid_parameter_in_a_reloaded_file_keeps_its_previous_value() throws BadConfiguration {
+    local = WiringTest.local("parameters: {work_mem: 8MB}");
+    settings.read(Map.of(), false);
+    local = WiringTest.local("parameters: {Work_Mem: much}");
+    settings.reload();
+    assertThat(settings.read(Map.of("ttl", 40), false).postgresql().parameters())
+        .containsEntry("work_mem", "8MB");
   }
 }
