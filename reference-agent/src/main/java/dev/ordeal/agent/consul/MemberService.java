@@ -1,9 +1,9 @@
 package dev.ordeal.agent.consul;
 
 import dev.ordeal.agent.configuration.consul.ConsulSection;
-import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.consul.ConsulApi.HttpCheck;
 import dev.ordeal.agent.consul.ConsulApi.Service;
+import dev.ordeal.agent.policy.model.HostPort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ record MemberService(String scope, String member) {
 
   private static final int POSTGRES_PORT = 5432;
   private static final List<String> ROLES = List.of("primary", "replica", "standby_leader");
-  private static final Pattern URL = Pattern.compile("([a-z]+://(?:[^/]*@)?([^/?]+)).*");
+  private static final Pattern URL = Pattern.compile("([a-z]+://[^/?]+).*");
 
   String id() {
     return scope + "/" + member;
@@ -56,11 +56,8 @@ record MemberService(String scope, String member) {
       Map<String, Object> value, ConsulSection.Service settings, Duration timeToLive) {
     String role = String.valueOf(value.get("role"));
     Matcher api = URL.matcher(String.valueOf(value.get("api_url")));
-    Matcher server = URL.matcher(String.valueOf(value.get("conn_url")));
-    if (!"running".equals(value.get("state"))
-        || !ROLES.contains(role)
-        || !api.matches()
-        || !server.matches()) {
+
+    if (!"running".equals(value.get("state")) || !ROLES.contains(role) || !api.matches()) {
       return Optional.empty();
     }
     String tag = role.replace('_', '-');
@@ -75,7 +72,14 @@ record MemberService(String scope, String member) {
             settings.checkInterval(),
             timeToLive.multipliedBy(5),
             settings.checkTlsServerName());
-    return HostAndPort.parse(server.group(2), POSTGRES_PORT)
-        .map(at -> new Service(id(), name(), at.host(), at.port(), List.copyOf(tags), check));
+    return HostPort.of(String.valueOf(value.get("conn_url")))
+        .map(at ->
+            new Service(
+                id(),
+                name(),
+                at.host(),
+                at.port().orElse(POSTGRES_PORT),
+                List.copyOf(tags),
+                check));
   }
 }

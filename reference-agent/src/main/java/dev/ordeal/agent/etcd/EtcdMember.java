@@ -2,6 +2,7 @@ package dev.ordeal.agent.etcd;
 
 import dev.ordeal.agent.store.MemberFailure;
 import dev.ordeal.agent.tls.PemFiles;
+import dev.ordeal.agent.tls.ServerTrust;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import io.etcd.jetcd.ByteSequence;
@@ -25,8 +26,8 @@ import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -41,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -254,7 +256,8 @@ final class EtcdMember implements EtcdMemberApi {
   private Client connect() {
     ClientBuilder builder =
         Client.builder()
-            .endpoints(endpoint)
+            // endpoints() rejects a host name with an underscore.
+            .target("ip:///" + URLEncoder.encode(endpoint.getAuthority(), StandardCharsets.UTF_8))
             .waitForReady(false)
             .retryMaxAttempts(0)
             .connectTimeout(CONNECT)
@@ -276,8 +279,9 @@ final class EtcdMember implements EtcdMemberApi {
         loaded = Optional.of(read[0]);
       }
       Optional<KeyManager> keyManager = loaded;
+      TrustManager trust = ServerTrust.of(settings.authority(), List.of());
       builder.sslContext(context -> {
-        settings.authority().map(Path::toFile).ifPresent(context::trustManager);
+        context.trustManager(trust);
         keyManager.ifPresent(context::keyManager);
       });
     } catch (IOException | GeneralSecurityException e) {

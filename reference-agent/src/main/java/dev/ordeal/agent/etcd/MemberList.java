@@ -1,9 +1,11 @@
 package dev.ordeal.agent.etcd;
 
+import dev.ordeal.agent.policy.model.HostPort;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -59,14 +61,15 @@ record MemberList(long reporter, List<Named> members) {
    * since they would receive the password unencrypted.
    */
   private static boolean isUsable(URI address, URI reporterAddress) {
-    if (address.getHost() == null || reporterAddress.getHost() == null) {
+    Optional<String> host = HostPort.of(address.toString()).map(HostPort::host);
+    Optional<String> reporterHost = HostPort.of(reporterAddress.toString()).map(HostPort::host);
+    if (host.isEmpty() || reporterHost.isEmpty()) {
       return false;
     }
     boolean allowedScheme =
         "https".equals(address.getScheme())
             || ("http".equals(address.getScheme()) && "http".equals(reporterAddress.getScheme()));
-    return allowedScheme
-        && (!isOnlyLocal(address.getHost()) || isOnlyLocal(reporterAddress.getHost()));
+    return allowedScheme && (!isOnlyLocal(host.get()) || isOnlyLocal(reporterHost.get()));
   }
 
   private static boolean isOnlyLocal(String host) {
@@ -74,7 +77,7 @@ record MemberList(long reporter, List<Named> members) {
       return true;
     }
     try {
-      InetAddress address = InetAddress.ofLiteral(host.replaceAll("[\\[\\]]", ""));
+      InetAddress address = InetAddress.ofLiteral(host);
       return address.isLoopbackAddress() || address.isAnyLocalAddress();
     } catch (IllegalArgumentException e) {
       return false;

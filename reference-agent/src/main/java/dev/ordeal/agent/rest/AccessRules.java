@@ -1,6 +1,7 @@
 package dev.ordeal.agent.rest;
 
 import dev.ordeal.agent.cycle.NodeSnapshot;
+import dev.ordeal.agent.policy.model.HostPort;
 import dev.ordeal.agent.policy.model.StoreView;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

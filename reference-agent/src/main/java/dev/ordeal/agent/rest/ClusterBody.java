@@ -3,6 +3,7 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.Timestamps;
+import dev.ordeal.agent.policy.model.HostPort;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;

@@ -1,9 +1,9 @@
 package dev.ordeal.agent.tls;
 
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -28,21 +28,27 @@ public final class OutgoingTls {
       Optional<Path> authorities,
       boolean insecure)
       throws IOException {
+    return of(
+        certificate,
+        key,
+        keyPassword,
+        insecure ? ServerTrust.ofAnyServer() : ServerTrust.of(authorities, List.of()));
+  }
+
+  /** As above, with {@code trust} deciding on the server's certificate. */
+  public static SSLContext of(
+      Optional<Path> certificate,
+      Optional<Path> key,
+      Optional<String> keyPassword,
+      TrustManager trust)
+      throws IOException {
     try {
       KeyManager @Nullable [] own = null;
       if (certificate.isPresent()) {
         own = PemFiles.keyManagers(certificate.get(), key, keyPassword);
       }
-      TrustManager[] trusted;
-      if (insecure) {
-        trusted = InsecureTrustManagerFactory.INSTANCE.getTrustManagers();
-      } else if (authorities.isPresent()) {
-        trusted = PemFiles.trustManagers(authorities);
-      } else {
-        trusted = new TrustManager[] {new JvmAuthorities()};
-      }
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(own, trusted, null);
+      context.init(own, new TrustManager[] {trust}, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IOException("could not load the TLS certificate or key: " + e.getMessage(), e);

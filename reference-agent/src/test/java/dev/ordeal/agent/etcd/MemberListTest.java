@@ -66,4 +66,12 @@ class MemberListTest {
                 member(3, "https://etcd3:2379")))
         .isEqualTo(uris("https://etcd3:2379"));
   }
+
+  @Test
+  void a_member_may_have_an_underscore_in_its_name() {
+    URI first = URI.create("http://etcd_1:2379");
+    URI second = URI.create("http://etcd_2:2379");
+    var list = new MemberList(1, List.of(new MemberList.Named(2, List.of(second), false)));
+    assertThat(list.others(List.of(first), Set.of(1L), first)).containsExactly(second);
+  }
 }

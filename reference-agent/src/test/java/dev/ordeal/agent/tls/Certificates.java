@@ -50,7 +50,37 @@ public final class Certificates {
     return this;
   }
 
+  /** A revocation list of the authority with the certificates of {@code names}. */
+  public Path revocationList(String file, String... names)
+      throws IOException, InterruptedException, GeneralSecurityException {
+    Path list = folder.resolve(file);
+    List<String> arguments =
+        new ArrayList<>(List.of("-gencrl", "-alias", "ca", "-rfc", "-file", list.toString()));
+    for (String name : names) {
+      arguments.addAll(List.of("-id", chain(name)[0].getSerialNumber().toString()));
+    }
+    keytool(arguments);
+    return list;
+  }
+
   private void make(String name, List<String> more) throws IOException, InterruptedException {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "-genkeypair",
+                "-alias",
+                name,
+                "-keyalg",
+                "EC",
+                "-groupname",
+                "secp256r1",
+                "-dname",
+                "CN=" + name));
+    arguments.addAll(more);
+    keytool(arguments);
+  }
+
+  private void keytool(List<String> more) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -60,15 +90,6 @@ public final class Certificates {
                 "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
                 "-J-Dkeystore.pkcs12.macIterationCount=1",
                 "-J-XX:TieredStopAtLevel=1",
-                "-genkeypair",
-                "-alias",
-                name,
-                "-keyalg",
-                "EC",
-                "-groupname",
-                "secp256r1",
-                "-dname",
-                "CN=" + name,
                 "-keystore",
                 store.toString(),
                 "-storepass",

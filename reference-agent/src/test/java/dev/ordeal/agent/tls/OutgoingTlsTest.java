@@ -29,14 +29,28 @@ class OutgoingTlsTest {
         .hasMessageContaining("other.example");
   }
 
-  /** Reads a byte from a local server, whose certificate is expected to be for {@code host}. */
+  @Test
+  void a_host_name_may_have_an_underscore() throws Exception {
+    var certificates = new Certificates(folder).sign("pg_node1");
+    assertThat(read(certificates, "pg_node1", "pg_node1", false)).isEqualTo('x');
+    assertThatThrownBy(() -> read(certificates, "pg_node1", "pg_node2", false))
+        .isInstanceOf(SSLHandshakeException.class)
+        .hasMessageContaining("pg_node2");
+  }
+
   private static int read(Certificates certificates, String host, boolean insecure)
+      throws Exception {
+    return read(certificates, "server", host, insecure);
+  }
+
+  /** Reads a byte from a local server, whose certificate is expected to be for {@code host}. */
+  private static int read(Certificates certificates, String name, String host, boolean insecure)
       throws Exception {
     SSLContext server = SSLContext.getInstance("TLS");
     server.init(
         PemFiles.keyManagers(
-            certificates.certificateFile("server"),
-            Optional.of(certificates.keyFile("server")),
+            certificates.certificateFile(name),
+            Optional.of(certificates.keyFile(name)),
             Optional.empty()),
         null,
         null);

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration.values;
 
+import dev.ordeal.agent.policy.model.HostPort;
 import java.util.Optional;
 
 /**
@@ -29,6 +30,6 @@ public record HostAndPort(String host, int port) {
   /** As in a URL: {@code host:port}, an IPv6 address in brackets. */
   @Override
   public String toString() {
-    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    return HostPort.authority(host, port);
   }
 }

@@ -30,6 +30,8 @@ public record Member(
   /** A field of the value while that setting is on. */
   public static final String FAST_FAILOVER = "fast_failover";
 
+  private static final int POSTGRES_PORT = 5432;
+
   /**
    * Its replication progress.
    *
@@ -88,6 +90,13 @@ public record Member(
 
   /** Whether the member has published an address for replication. */
   public boolean hasAddress() {
-    return !connectUrl.isEmpty();
+    return server().isPresent();
+  }
+
+  /** Its server, without a slot; empty without a valid address. */
+  public Optional<Upstream> server() {
+    return HostPort.of(connectUrl)
+        .map(
+            at -> new Upstream(name, at.host(), at.port().orElse(POSTGRES_PORT), Optional.empty()));
   }
 }

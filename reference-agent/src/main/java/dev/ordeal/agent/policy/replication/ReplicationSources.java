@@ -4,7 +4,6 @@ import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Upstream;
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,11 +83,11 @@ public final class ReplicationSources {
   }
 
   private static Upstream upstream(Observation seen, Member member) {
-    URI address = URI.create(member.connectUrl());
+    Upstream server = member.server().orElseThrow();
     return new Upstream(
         member.name(),
-        address.getHost(),
-        address.getPort() < 0 ? 5432 : address.getPort(),
+        server.host(),
+        server.port(),
         seen.settings().slots().used() ? Optional.of(SlotNames.of(seen.me())) : Optional.empty());
   }
 

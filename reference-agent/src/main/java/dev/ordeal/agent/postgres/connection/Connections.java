@@ -2,42 +2,29 @@ package dev.ordeal.agent.postgres.connection;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.agent.policy.model.HostPort;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.process.ServerSettings;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 
 /** Common properties of the agent's PostgreSQL connections. */
 public final class Connections {
-  /** libpq options that the JDBC driver supports. */
-  private static final Set<String> SHARED =
-      Set.of(
-          "sslmode",
-          "sslcert",
-          "sslkey",
-          "sslrootcert",
-          "sslpassword",
-          "channel_binding",
-          "krbsrvname");
-
   /** libpq name → driver name, where they differ. */
   private static final Map<String, String> DRIVER_NAMES =
-      Map.of("channel_binding", "channelBinding", "krbsrvname", "kerberosServerName");
-
-  /** The driver's properties for encryption. */
-  static final Set<String> TLS =
-      Set.of(
-          "sslmode",
-          "sslcert",
-          "sslkey",
-          "sslrootcert",
-          "sslpassword",
-          "sslfactory",
-          "channelBinding");
+      Map.of(
+          "channel_binding",
+          "channelBinding",
+          "krbsrvname",
+          "kerberosServerName",
+          "sslnegotiation",
+          "sslNegotiation");
 
   private Connections() {}
 
@@ -47,14 +34,11 @@ public final class Connections {
     properties.setProperty("user", user.name());
     user.password().ifPresent(password -> properties.setProperty("password", password));
     user.connection()
-        .forEach((name, value) -> {
-          if (SHARED.contains(name)) {
-            properties.setProperty(DRIVER_NAMES.getOrDefault(name, name), value);
-          }
-        });
-    if (properties.containsKey("sslkey")) {
-      properties.setProperty("sslfactory", PemSocketFactory.class.getName());
-    }
+        .forEach(
+            (name, value) -> properties.setProperty(DRIVER_NAMES.getOrDefault(name, name), value));
+    properties.setProperty("sslfactory", PemSocketFactory.class.getName());
+    // The configuration admits no gssencmode that requires it.
+    properties.setProperty("gssEncMode", "disable");
     properties.setProperty("tcpKeepAlive", "true");
     return properties;
   }
@@ -67,9 +51,15 @@ public final class Connections {
     properties.setProperty("loginTimeout", "3");
     properties.setProperty("socketTimeout", "5");
     properties.setProperty("targetServerType", "primary");
-    String hosts =
-        leader.hosts().stream().map(host -> host + ":" + leader.port()).collect(joining(","));
     return DriverManager.getConnection(
-        "jdbc:postgresql://" + hosts + "/" + settings.logins().database(), properties);
+        url(leader.hosts(), leader.port(), settings.logins().database()), properties);
+  }
+
+  /** The driver's URL; the hosts are names or addresses without brackets. */
+  static String url(List<String> hosts, int port, String database) {
+    return hosts.stream()
+            .map(host -> HostPort.authority(host, port))
+            .collect(joining(",", "jdbc:postgresql://", "/"))
+        + URLEncoder.encode(database, StandardCharsets.UTF_8);
   }
 }

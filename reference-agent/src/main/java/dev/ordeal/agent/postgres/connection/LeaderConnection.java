@@ -57,7 +57,7 @@ public final class LeaderConnection {
   private static Connection open(ServerSettings settings, String host, int port)
       throws SQLException {
     return open(
-        "jdbc:postgresql://" + host + ":" + port + "/postgres",
+        Connections.url(List.of(host), port, "postgres"),
         Connections.properties(settings.logins().replication()),
         "true");
   }

@@ -68,12 +68,8 @@ public final class LocalAddress {
 
   /** URL for the JDBC driver, which ignores the host if a socket is used. */
   String url(String database) {
-    return "jdbc:postgresql://"
-        + (isSocket ? "localhost" : settings.address().localHost())
-        + ":"
-        + settings.address().port()
-        + "/"
-        + database;
+    String host = isSocket ? "localhost" : settings.address().localHost();
+    return Connections.url(List.of(host), settings.address().port(), database);
   }
 
   /**
@@ -107,9 +103,9 @@ public final class LocalAddress {
     Optional<Path> socket = isSocket ? Optional.of(socket()) : Optional.empty();
     Properties properties = Connections.properties(user);
     socket.ifPresent(file -> {
-      Connections.TLS.forEach(properties::remove);
+      properties.remove("sslNegotiation");
+      properties.remove("channelBinding");
       properties.setProperty("sslmode", "disable");
-      properties.setProperty("gssEncMode", "disable");
       properties.setProperty("socketFactory", UnixSocketFactory.class.getName());
       properties.setProperty("socketFactoryArg", file.toString());
     });

@@ -1,18 +1,23 @@
 package dev.ordeal.agent.postgres.connection;
 
 import dev.ordeal.agent.tls.OutgoingTls;
+import dev.ordeal.agent.tls.ServerTrust;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import javax.net.ssl.TrustManager;
 import org.postgresql.ssl.WrappedFactory;
 
 /**
- * Connects to PostgreSQL with a client key in any format that libpq accepts; the JDBC driver's
- * default supports only some RSA files. The driver loads this class by name.
+ * Uses the files for TLS as libpq does (PostgreSQL documentation, "SSL Support"). The JDBC driver's
+ * default reads only some RSA keys and no revocation lists, and verifies nothing with {@code
+ * sslmode=require}. The driver loads this class by name.
  */
 public final class PemSocketFactory extends WrappedFactory {
   private static final Set<String> VERIFYING = Set.of("verify-ca", "verify-full");
@@ -36,18 +41,57 @@ public final class PemSocketFactory extends WrappedFactory {
   @Override
   public Socket createSocket(Socket plain, String host, int port, boolean autoClose)
       throws IOException {
-    boolean verifies = VERIFYING.contains(connection.getProperty("sslmode", ""));
+    Optional<Path> certificate =
+        Optional.of(file("sslcert", "postgresql.crt")).filter(Files::exists);
     Path key = file("sslkey", "postgresql.key");
-    checkPermissions(key);
+    if (certificate.isPresent()) {
+      checkPermissions(key);
+    }
     factory =
         OutgoingTls.of(
-                Optional.of(file("sslcert", "postgresql.crt")),
+                certificate,
                 Optional.of(key),
                 Optional.ofNullable(connection.getProperty("sslpassword")),
-                Optional.of(file("sslrootcert", "root.crt")).filter(_ -> verifies),
-                !verifies)
+                trust())
             .getSocketFactory();
     return super.createSocket(plain, host, port, autoClose);
+  }
+
+  /**
+   * Below {@code require}, libpq continues without TLS when a certificate fails the check, so
+   * checking it would only remove the encryption. The driver compares the host name.
+   */
+  private TrustManager trust() throws IOException {
+    if ("system".equals(connection.getProperty("sslrootcert"))) {
+      return ServerTrust.of(Optional.empty(), List.of());
+    }
+    String mode = connection.getProperty("sslmode", "");
+    Path root = file("sslrootcert", "root.crt");
+    return VERIFYING.contains(mode) || (mode.equals("require") && Files.exists(root))
+        ? ServerTrust.of(Optional.of(root), revocationLists())
+        : ServerTrust.ofAnyServer();
+  }
+
+  /**
+   * A file that does not exist is ignored; a directory must have lists, named as by {@code openssl
+   * rehash}.
+   */
+  private List<Path> revocationLists() throws IOException {
+    List<Path> lists = new ArrayList<>();
+    String directory = connection.getProperty("sslcrldir");
+    if (directory != null) {
+      try (var files = Files.newDirectoryStream(Path.of(directory), "????????.r[0-9]*")) {
+        files.forEach(lists::add);
+      }
+      if (lists.isEmpty()) {
+        throw new IOException(
+            "sslcrldir " + directory + " has no revocation list; run openssl rehash on it");
+      }
+    }
+    if (directory == null || connection.containsKey("sslcrl")) {
+      Optional.of(file("sslcrl", "root.crl")).filter(Files::exists).ifPresent(lists::add);
+    }
+    return lists;
   }
 
   private Path file(String name, String defaultName) {

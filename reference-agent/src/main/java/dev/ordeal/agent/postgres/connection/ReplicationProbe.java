@@ -76,9 +76,7 @@ public final class ReplicationProbe implements LivenessProbe {
       properties.setProperty("options", KEEPALIVES);
       open =
           LeaderConnection.open(
-              "jdbc:postgresql://" + server.host() + ":" + server.port() + "/postgres",
-              properties,
-              "true");
+              Connections.url(server.hosts(), server.port(), "postgres"), properties, "true");
       connection = open;
     }
     return open;

@@ -16,7 +16,6 @@ import dev.ordeal.agent.postgres.process.ServerStateTracker;
 import dev.ordeal.agent.postgres.slots.SlotCopies;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
 import dev.ordeal.agent.postgres.storage.StagedCopy;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -116,8 +115,12 @@ public final class ReplicaCreation {
   }
 
   private SortedMap<String, String> connection(Member member) {
-    URI address = URI.create(member.connectUrl());
-    return connection(address.getHost(), port(address), settings.logins().replication());
+    Upstream server =
+        member
+            .server()
+            .orElseThrow(
+                () -> new PortFailure.Refused("member " + member.name() + " has no valid address"));
+    return connection(server.host(), server.port(), settings.logins().replication());
   }
 
   /** Methods that need no leader, such as a restore from a backup. */
@@ -149,13 +152,7 @@ public final class ReplicaCreation {
   }
 
   private void creatingReplica(Member source, Runnable copy) {
-    creatingReplica(
-        Optional.of(source)
-            .filter(Member::hasAddress)
-            .map(member -> URI.create(member.connectUrl()))
-            .map(address ->
-                new Upstream(source.name(), address.getHost(), port(address), Optional.empty())),
-        copy);
+    creatingReplica(source.server(), copy);
   }
 
   private void creatingReplica(Optional<Upstream> source, Runnable copy) {
@@ -280,10 +277,6 @@ public final class ReplicaCreation {
       options.put(ConnectionStrings.WHICH_SERVER, "read-write");
     }
     return options;
-  }
-
-  private static int port(URI address) {
-    return address.getPort() < 0 ? 5432 : address.getPort();
   }
 
   private static Map<String, String> passwordOf(ServerSettings.User user) {

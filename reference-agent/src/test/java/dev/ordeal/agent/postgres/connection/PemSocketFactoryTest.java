@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -21,11 +22,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.PGProperty;
 
 /** Tests client certificates with the JDBC driver's options. */
 class PemSocketFactoryTest {
@@ -34,7 +37,7 @@ class PemSocketFactoryTest {
 
   @BeforeAll
   static void make() throws IOException, InterruptedException {
-    certificates = new Certificates(folder).sign("server").sign("client");
+    certificates = new Certificates(folder).sign("server").sign("client").sign("other");
   }
 
   private static Properties connection(Path key, String authority) throws Exception {
@@ -71,12 +74,14 @@ class PemSocketFactoryTest {
                 context
                     .getServerSocketFactory()
                     .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      server.setNeedClientAuth(true);
+      server.setWantClientAuth(true);
       Callable<String> serve =
           () -> {
             try (var client = (SSLSocket) server.accept()) {
               client.getOutputStream().write(1);
               return client.getSession().getPeerPrincipal().getName();
+            } catch (SSLPeerUnverifiedException anonymous) {
+              return "";
             }
           };
       var clientName = tasks.submit(serve);
@@ -116,5 +121,52 @@ class PemSocketFactoryTest {
     Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
     assertThatThrownBy(() -> clientNameSeenByServer(connection(key, "ca")))
         .hasMessage("private key file " + key + " has group or world access; run chmod 600 on it");
+  }
+
+  private static Properties options(String... namesAndValues) {
+    var options = new TreeMap<String, String>();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      options.put(namesAndValues[i], namesAndValues[i + 1]);
+    }
+    return Connections.properties(new ServerSettings.User("replicator", Optional.empty(), options));
+  }
+
+  @Test
+  void sslmode_require_verifies_the_server_if_the_root_certificate_exists() throws Exception {
+    Properties stranger = connection(restricted(certificates.keyFile("client")), "stranger");
+    stranger.setProperty("sslmode", "require");
+    assertThatThrownBy(() -> clientNameSeenByServer(stranger)).isInstanceOf(SSLException.class);
+    stranger.setProperty("sslrootcert", folder.resolve("missing").toString());
+    assertThat(clientNameSeenByServer(stranger)).isEqualTo("CN=client");
+    stranger.setProperty("sslmode", "verify-ca");
+    assertThatThrownBy(() -> clientNameSeenByServer(stranger)).isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void a_revoked_server_certificate_is_rejected() throws Exception {
+    String root = certificates.certificateFile("ca").toString();
+    Files.createDirectory(folder.resolve("lists"));
+    String revoked = certificates.revocationList("lists/0123abcd.r0", "server").toString();
+    for (Properties connection :
+        List.of(
+            options("sslmode", "require", "sslrootcert", root, "sslcrl", revoked),
+            options("sslmode", "verify-ca", "sslrootcert", root, "sslcrldir", folder + "/lists"))) {
+      assertThatThrownBy(() -> clientNameSeenByServer(connection))
+          .isInstanceOf(SSLException.class)
+          .hasStackTraceContaining("revoked");
+    }
+    String others = certificates.revocationList("others.crl", "other").toString();
+    assertThat(
+            clientNameSeenByServer(
+                options("sslmode", "verify-ca", "sslrootcert", root, "sslcrl", others)))
+        .isEmpty();
+  }
+
+  @Test
+  void the_driver_learns_how_to_negotiate() {
+    assertThat(PGProperty.SSL_NEGOTIATION.getOrDefault(options("sslnegotiation", "direct")))
+        .isEqualTo("direct");
+    assertThat(PGProperty.GSS_ENC_MODE.getOrDefault(options("gssencmode", "disable")))
+        .isEqualTo("disable");
   }
 }
