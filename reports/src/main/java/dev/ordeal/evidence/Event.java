@@ -387,6 +387,23 @@ public sealed interface Event {
       String output)
       implements Event {}
 
+  /**
+   * The consumer of a logical slot read for the first time, or its result changed.
+   *
+   * @param error empty if it can read; otherwise as in {@link ClientOperation}
+   */
+  @Internal
+  record ConsumerState(long atNs, String slot, Optional<String> error) implements Event {}
+
+  /** The numbers of {@code writer} that the consumer of a slot has received during the run. */
+  @Internal
+  record ChangesReceived(long atNs, String slot, String writer, List<Range> numbers)
+      implements Event {
+    public ChangesReceived {
+      numbers = List.copyOf(numbers);
+    }
+  }
+
   /** A remark for readers of the evidence. */
   record Note(long atNs, String words) implements Event {}
 

@@ -6,6 +6,7 @@ import dev.ordeal.checks.AddressShared;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.ApplicationWrites.Kind;
 import dev.ordeal.checks.Availability;
+import dev.ordeal.checks.ChangesSkipped;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.ClientsServedAgain;
 import dev.ordeal.checks.EveryNodeStreamsAgain;
@@ -279,7 +280,14 @@ public final class Promises {
               "the longest time in which two members had the virtual address",
               new Breach(Topic.MISROUTED, "two members had the virtual address for too long"),
               needs("", Capability.VIRTUAL_ADDRESS),
-              one(AT_MOST_TIME, AddressShared::new)));
+              one(AT_MOST_TIME, AddressShared::new)),
+          new PromiseType(
+              "changes-skipped",
+              "acknowledged writes that the consumer of a logical slot passed without receiving"
+                  + " them",
+              new Breach(Topic.LOST_WRITE, "the consumer of a logical slot missed changes"),
+              needs("writes and consumer", Capability.STORAGE, Capability.MANAGED_SETTINGS),
+              faults(ChangesSkipped::new)));
 
   private Promises() {}
 

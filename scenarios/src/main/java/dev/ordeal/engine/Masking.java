@@ -132,6 +132,8 @@ final class Masking {
           Event.ProxyTotals _,
           Event.ClientAddress _,
           Event.IdleClients _,
+          Event.ConsumerState _,
+          Event.ChangesReceived _,
           Event.ClientInterrupted _,
           Event.ApplicationRows _ ->
           event;

@@ -140,6 +140,7 @@ final class ScenarioRunner {
       awaitSensors();
     }
     inspect();
+    startConsumer();
     workload.startIdleClients();
     awaitIdleClients("to log in", 0, IDLE_LOGINS_LIMIT);
     if (scenario.workload().idle().isPresent()) {
@@ -198,6 +199,16 @@ final class ScenarioRunner {
       }
     } else if (scenario.promises().stream().anyMatch(ServiceRestored.class::isInstance)) {
       run.interruption().pause(SERVICE_AFTER_SETTLING);
+    }
+  }
+
+  /** Continues after the time limit: a consumer that never reads makes its check inconclusive. */
+  private void startConsumer() {
+    workload.startConsumer();
+    if (!workload.isConsumerReady()) {
+      try (var _ = Waiting.begin(run.world(), "the consumer to read its slot")) {
+        run.interruption().await(workload::isConsumerReady, POLL_INTERVAL, scenario.settle());
+      }
     }
   }
 

@@ -75,6 +75,8 @@ final class ScenarioForm {
           "background",
           BackgroundForm.SHAPE,
           "Work on the environment's `data`, which is not judged.");
+  static final Field<ConsumerPlan> CONSUMER =
+      Field.optional("consumer", ConsumerPlan.SHAPE, "Reads the writes from a logical slot.");
   static final Form WORKLOAD_FORM =
       Form.of(
           "`workload`",
@@ -92,7 +94,8 @@ final class ScenarioForm {
           IDLE_INTERVAL,
           IDLE_LOGIN_LIMIT,
           APPLICATION,
-          BACKGROUND);
+          BACKGROUND,
+          CONSUMER);
 
   static final Field<List<Located<String>>> BREAKS =
       promises("breaks", "Promises that are broken.");

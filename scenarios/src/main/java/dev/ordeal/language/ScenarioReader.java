@@ -237,7 +237,8 @@ public final class ScenarioReader {
                         ScenarioForm.IDLE_LOGIN_LIMIT,
                         WorkloadPlan.IdleClients.USUAL_LOGIN_LIMIT))),
         values.get(ScenarioForm.APPLICATION),
-        values.get(ScenarioForm.BACKGROUND, List.of()));
+        values.get(ScenarioForm.BACKGROUND, List.of()),
+        values.get(ScenarioForm.CONSUMER));
   }
 
   private static List<Check> promises(Values values, EnvironmentPlan plan, List<Need> needs) {

@@ -32,12 +32,20 @@ final class ScenarioRules {
 
   private static final Map<String, String> LOAD_EXAMPLES =
       Map.of(
-          "writes", "200/s",
-          "reads", "100/s",
-          "registers", "50/s",
-          "long-sessions", "10",
-          "idle-clients", "100",
-          "application", "{ rate: 50/s }");
+          "writes",
+          "200/s",
+          "reads",
+          "100/s",
+          "registers",
+          "50/s",
+          "long-sessions",
+          "10",
+          "idle-clients",
+          "100",
+          "consumer",
+          "{ slot: feed }",
+          "application",
+          "{ rate: 50/s }");
 
   private ScenarioRules() {}
 

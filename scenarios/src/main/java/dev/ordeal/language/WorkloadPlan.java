@@ -34,7 +34,8 @@ public record WorkloadPlan(
     boolean besideNodes,
     Optional<IdleClients> idle,
     Optional<ApplicationLoad> application,
-    @Internal List<BackgroundJob> background) {
+    @Internal List<BackgroundJob> background,
+    @Internal Optional<ConsumerPlan> consumer) {
 
   @Internal
   public WorkloadPlan {
@@ -68,7 +69,8 @@ public record WorkloadPlan(
         besideNodes,
         idle,
         application,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /**

@@ -61,6 +61,7 @@ public final class Workload {
   private final List<LongSessionClient> longSessions = new ArrayList<>();
   private final ClientRoster writers;
   private final Optional<IdleClients> idle;
+  private final Optional<SlotConsumer> consumer;
 
   public Workload(World world, Recorder recorder, Sessions sessions, WorkloadPlan plan) {
     this.world = world;
@@ -71,6 +72,17 @@ public final class Workload {
     this.group = world.group("workload");
     this.writers = new ClientRoster("w", Math.max(1, plan.writers()));
     this.idle = plan.idle().map(_ -> new IdleClients(world, recorder, sessions, plan));
+    this.consumer = plan.consumer().map(each -> new SlotConsumer(world, recorder, sessions, each));
+  }
+
+  /** Starts the consumer of a logical slot, if the plan has one. */
+  public void startConsumer() {
+    consumer.ifPresent(each -> group.spawn("consumer", each::run));
+  }
+
+  /** Whether there is no consumer that has yet to read its slot. */
+  public boolean isConsumerReady() {
+    return consumer.map(SlotConsumer::hasRead).orElse(true);
   }
 
   /** Starts the idle clients, if the plan has any; their logins take a while. */
@@ -164,6 +176,7 @@ public final class Workload {
       world.sleep(Duration.ofMillis(10));
     }
     log.endAll();
+    consumer.ifPresent(SlotConsumer::stop);
     group.kill();
   }
 

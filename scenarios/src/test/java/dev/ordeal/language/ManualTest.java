@@ -59,7 +59,7 @@ class ManualTest {
   /** What every promise needs to see something. */
   private static final String ALL_CLIENTS =
       "workload: { writes: 100/s, reads: 50/s, registers: 20/s, long-sessions: 3, idle-clients: 9"
-          + ", application: { rate: 9/s } }\n"
+          + ", application: { rate: 9/s }, consumer: { slot: feed } }\n"
           + SECURED;
 
   @TestFactory

@@ -315,7 +315,8 @@ public final class Agent {
                 leadsUntil(seen, holdsKey),
                 agentState.failsafeAgreedAt().isPresent(),
                 seen.node().watchdogFailed(),
-                FastFailover.obstacle(seen)),
+                FastFailover.obstacle(seen),
+                parts.postgres().lostSlots()),
             jobs.current(),
             new NodeSnapshot.Restarts(
                 parts.postgres().pendingRestart(), memberKey.scheduledRestart()),

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** Snapshots and server states without observed values. */
 final class Blank {
@@ -24,7 +25,8 @@ final class Blank {
         new NodeSnapshot.StoreRead(false, Instant.EPOCH, now),
         server(ServerState.STOPPED),
         MemberRole.UNINITIALIZED,
-        new NodeSnapshot.Leadership(Optional.empty(), false, false, Optional.empty()),
+        new NodeSnapshot.Leadership(
+            Optional.empty(), false, false, Optional.empty(), new TreeSet<>()),
         Optional.empty(),
         new NodeSnapshot.Restarts(Map.of(), Optional.empty()),
         new NodeSnapshot.LastCycle(now, "", ""));

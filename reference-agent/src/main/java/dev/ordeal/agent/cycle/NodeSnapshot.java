@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
  * This node's published state, from which the REST API answers without querying the server.
@@ -51,14 +52,17 @@ public record NodeSnapshot(
    * @param until until when it counts as leader; absent if it is not the leader
    * @param failsafeActive whether it leads without the store because all members agreed
    * @param withoutFastFailover why the lease decides although {@code fast_failover} is on
+   * @param lostSlots see {@link Postgres#lostSlots}
    */
   public record Leadership(
       Optional<Moment> until,
       boolean failsafeActive,
       boolean watchdogFailed,
-      Optional<String> withoutFastFailover) {
+      Optional<String> withoutFastFailover,
+      SortedSet<String> lostSlots) {
     Leadership suspended() {
-      return new Leadership(Optional.empty(), failsafeActive, watchdogFailed, withoutFastFailover);
+      return new Leadership(
+          Optional.empty(), failsafeActive, watchdogFailed, withoutFastFailover, lostSlots);
     }
   }
 

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The agent's PostgreSQL server. The cycle calls methods marked as long in a job. All throw {@link
@@ -246,13 +249,23 @@ public interface Postgres {
   SortedMap<String, Lsn> keepSlots(StoreView store, boolean leads, Set<String> retained);
 
   /**
-   * Keeps the permanent logical slots: a leader creates them, a replica advances its own with the
-   * leader's. Long: creating one waits for running transactions.
+   * Creates the permanent logical slots that have never existed; long.
    *
-   * @param leader of a replica; empty where this node is the leader
-   * @return whether a replica needs a restart to take over slots of the leader
+   * @param publish adds a slot's name to the key {@code status}, before the slot exists
    */
-  boolean keepLogicalSlots(StoreView store, Optional<Upstream> leader);
+  void createLogicalSlots(StoreView store, Consumer<String> publish);
+
+  /**
+   * Copies or advances a replica's permanent logical slots; long.
+   *
+   * @return whether it needs a restart to load copied slots
+   */
+  boolean copyLogicalSlots(StoreView store, Upstream leader);
+
+  /** A primary's permanent logical slots that have existed and are missing or invalid. */
+  default SortedSet<String> lostSlots() {
+    return new TreeSet<>();
+  }
 
   /**
    * Calls {@code onEnd} whenever the server's process ends. {@code onEnd} only puts into a mailbox.

@@ -13,6 +13,9 @@ import java.util.TreeMap;
  * the key {@code status} and, without the store, by {@code POST /failsafe}. Pure.
  */
 final class SlotPositions {
+  /** Of a logical slot that the leader lacks; its entry tells the next leader not to create it. */
+  static final Lsn NONE = new Lsn(0);
+
   private SlotPositions() {}
 
   /**
@@ -24,6 +27,9 @@ final class SlotPositions {
         !seen.settings().slots().memberTtl().isZero()
             || !seen.settings().slots().permanent().isEmpty();
     if (publishes) {
+      seen.settings().logicalSlots().keySet().stream()
+          .filter(seen.store().status().slots()::containsKey)
+          .forEach(name -> positions.put(name, NONE));
       positions.putAll(slots);
       seen.server().wal().position().ifPresent(lsn -> positions.put(SlotNames.of(seen.me()), lsn));
       seen.server()

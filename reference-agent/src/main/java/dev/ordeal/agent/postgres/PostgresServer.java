@@ -20,6 +20,7 @@ import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.postgres.control.ConfigurationReload;
 import dev.ordeal.agent.postgres.control.Divergence;
 import dev.ordeal.agent.postgres.control.LocalQueries;
+import dev.ordeal.agent.postgres.control.LogicalSlotUpkeep;
 import dev.ordeal.agent.postgres.control.ReplicaStreaming;
 import dev.ordeal.agent.postgres.control.ServerCheckpoint;
 import dev.ordeal.agent.postgres.control.ServerComponents;
@@ -44,7 +45,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -62,6 +65,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   private final ServerPromotion promotion;
   private final ServerCheckpoint checkpoint;
   private final SlotUpkeep slots;
+  private final LogicalSlotUpkeep logicalSlots;
 
   /** The server on this machine. */
   public PostgresServer(World world, ServerSettings settings) {
@@ -84,6 +88,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     this.promotion = new ServerPromotion(parts, inspection);
     this.checkpoint = new ServerCheckpoint(parts);
     this.slots = new SlotUpkeep(parts, inspection);
+    this.logicalSlots = new LogicalSlotUpkeep(parts, inspection, this.tools.logicalSlots());
     parts.postmaster().adopt();
     if (parts.postmaster().isAlive()) {
       parts.state().starting(ServerState.STARTING);
@@ -364,8 +369,18 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
-  public boolean keepLogicalSlots(StoreView store, Optional<Upstream> leader) {
-    return tools.keepLogicalSlots(store, leader);
+  public void createLogicalSlots(StoreView store, Consumer<String> publish) {
+    logicalSlots.lead(store, publish);
+  }
+
+  @Override
+  public boolean copyLogicalSlots(StoreView store, Upstream leader) {
+    return logicalSlots.follow(store, leader);
+  }
+
+  @Override
+  public SortedSet<String> lostSlots() {
+    return logicalSlots.lost();
   }
 
   @Override

@@ -119,6 +119,10 @@ final class MetricsBody {
     body.gauge("is_paused", "1 while failover is paused.", snapshot.settings().paused());
     body.gauge(
         "postgres_state", "State of PostgreSQL as a number; -1 if unknown.", stateNumber(node));
+    body.gauge(
+        "lost_slots",
+        "Permanent logical slots that the primary has lost.",
+        Integer.toString(snapshot.leadership().lostSlots().size()));
     return body.text.toString();
   }
 

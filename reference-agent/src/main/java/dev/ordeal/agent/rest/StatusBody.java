@@ -11,6 +11,7 @@ import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,9 @@ final class StatusBody {
         .ifPresent(restart -> body.put("scheduled_restart", scheduledRestart(restart)));
     addFlag(body, "watchdog_failed", snapshot.leadership().watchdogFailed());
     addFlag(body, "disk_full", snapshot.server().data().diskFull());
+    if (!snapshot.leadership().lostSlots().isEmpty()) {
+      body.put("lost_slots", List.copyOf(snapshot.leadership().lostSlots()));
+    }
     node.impairment().ifPresent(found -> body.put("impairment", impairment(found)));
     Map<String, Object> patroni = new LinkedHashMap<>();
     patroni.put("version", identity.version());

@@ -29,6 +29,14 @@ class MetricsBodyTest {
   }
 
   @Test
+  void lost_slots_are_counted() {
+    Nodes.Node node = Nodes.leader();
+    node.lostSlots.add("feed");
+
+    assertThat(values(metrics(node, Optional.empty()))).contains("patroni_lost_slots 1");
+  }
+
+  @Test
   void a_name_may_have_quotes() {
     Nodes.Node node = Nodes.leader();
     assertThat(
@@ -65,7 +73,8 @@ class MetricsBodyTest {
             "patroni_dcs_last_seen 1795571999",
             "patroni_pending_restart 0",
             "patroni_is_paused 0",
-            "patroni_postgres_state 5");
+            "patroni_postgres_state 5",
+            "patroni_lost_slots 0");
   }
 
   @Test
@@ -117,7 +126,7 @@ class MetricsBodyTest {
   @Test
   void every_series_has_help_type_and_labels() {
     List<String> lines = metrics(Nodes.leader(), Optional.empty()).lines().toList();
-    assertThat(lines).hasSize(23 * 3);
+    assertThat(lines).hasSize(24 * 3);
     for (int i = 0; i < lines.size(); i += 3) {
       String name = lines.get(i + 2).substring(0, lines.get(i + 2).indexOf('{'));
       boolean counts = name.startsWith("patroni_xlog_") && name.endsWith("location");

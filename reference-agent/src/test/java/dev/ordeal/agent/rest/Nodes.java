@@ -28,7 +28,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** Test nodes: a leader {@code node1} and replicas {@code node2}, {@code node3}. */
@@ -58,6 +60,7 @@ final class Nodes {
     boolean watchdogFailed;
     boolean diskFull;
     Optional<String> withoutFastFailover = Optional.empty();
+    SortedSet<String> lostSlots = new TreeSet<>();
     Moment cycleEnded = NOW;
     Map<String, Map<String, String>> pendingRestart = new TreeMap<>();
     Optional<Job> job = Optional.empty();
@@ -86,7 +89,7 @@ final class Nodes {
               new Server.Replication(Optional.empty(), streaming, List.of(), "")),
           role,
           new NodeSnapshot.Leadership(
-              leadsUntil, failsafeActive, watchdogFailed, withoutFastFailover),
+              leadsUntil, failsafeActive, watchdogFailed, withoutFastFailover, lostSlots),
           job,
           new NodeSnapshot.Restarts(pendingRestart, scheduledRestart),
           new NodeSnapshot.LastCycle(cycleEnded, "follow", "following a leader"));

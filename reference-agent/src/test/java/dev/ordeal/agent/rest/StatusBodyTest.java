@@ -102,6 +102,15 @@ class StatusBodyTest {
         .contains("{\"available\":false,\"timeout\":0.25,\"reason\":\"node3 runs Patroni\"}");
   }
 
+  @Test
+  void lost_slots_are_named() {
+    Nodes.Node node = Nodes.leader();
+    assertThat(body(node, Optional.empty())).doesNotContain("lost_slots");
+
+    node.lostSlots.add("feed");
+    assertThat(body(node, Optional.empty())).contains("\"lost_slots\":[\"feed\"]");
+  }
+
   private static DynamicSettings withFastFailover(Duration timeout) {
     DynamicSettings base = DynamicSettings.DEFAULTS;
     return new DynamicSettings(

@@ -1,9 +1,11 @@
 package dev.ordeal.simulation;
 
 import dev.ordeal.environment.Link;
+import dev.ordeal.environment.running.ChangeStream;
 import dev.ordeal.environment.running.Session;
 import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.names.Lsn;
 import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.network.ConnectionAttempt;
 import dev.ordeal.simulation.network.Network;
@@ -105,16 +107,41 @@ final class SimulatedSession implements Session {
     ask(new Query.CreateTables(), limit);
   }
 
+  /** This session as that of the consumer of {@code slot}. */
+  ChangeStream consuming(String slot) {
+    return new ChangeStream() {
+      @Override
+      public Batch read(Duration limit) throws SessionFailure {
+        return ask(new Query.ReadChanges(slot), QueryResult.Changes.class, limit).batch();
+      }
+
+      @Override
+      public void confirm(Lsn position, Duration limit) throws SessionFailure {
+        ask(new Query.ConfirmChanges(slot, position.bytes()), limit);
+      }
+
+      @Override
+      public void close() {
+        SimulatedSession.this.close();
+      }
+    };
+  }
+
   private QueryResult.Done ask(Query query, Duration limit) throws SessionFailure {
+    QueryResult.Done done = ask(query, QueryResult.Done.class, limit);
+    servedBy = Optional.of(done.node());
+    return done;
+  }
+
+  private <T> T ask(Query query, Class<T> success, Duration limit) throws SessionFailure {
     Connection open = connection;
     if (open == null) {
       throw failure(ClientOutcome.DEFINITE, LOST, "the session is closed");
     }
     SqlPort.submit(open, query, inbox::put);
     Optional<QueryResult> result = inbox.take(limit);
-    if (result.isPresent() && result.get() instanceof QueryResult.Done done) {
-      servedBy = Optional.of(done.node());
-      return done;
+    if (result.filter(success::isInstance).isPresent()) {
+      return success.cast(result.get());
     }
     if (result.filter(QueryResult.Failed.class::isInstance).isEmpty()) {
       close();

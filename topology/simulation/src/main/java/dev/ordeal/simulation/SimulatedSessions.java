@@ -1,6 +1,7 @@
 package dev.ordeal.simulation;
 
 import dev.ordeal.environment.Link;
+import dev.ordeal.environment.running.ChangeStream;
 import dev.ordeal.environment.running.Session;
 import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.environment.running.Sessions;
@@ -18,6 +19,11 @@ final class SimulatedSessions implements Sessions {
   @Override
   public Session open(Entry entry, Duration limit) throws SessionFailure {
     return open(running.get(), entry, limit);
+  }
+
+  @Override
+  public ChangeStream openChangeStream(String slot, Duration limit) throws SessionFailure {
+    return open(running.get(), new Entry.Primary(), limit).consuming(slot);
   }
 
   static SimulatedSession open(SimulatedCluster cluster, Entry entry, Duration limit)

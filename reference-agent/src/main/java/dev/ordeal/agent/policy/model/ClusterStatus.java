@@ -52,7 +52,7 @@ public record ClusterStatus(
         && retainSlots.equals(before.retainSlots);
   }
 
-  ClusterStatus withSlots(Map<String, Lsn> newer) {
+  public ClusterStatus withSlots(Map<String, Lsn> newer) {
     SortedMap<String, Lsn> all = new TreeMap<>(slots);
     all.putAll(newer);
     return new ClusterStatus(optime, all, retainSlots);

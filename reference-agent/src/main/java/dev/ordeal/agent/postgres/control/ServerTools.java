@@ -2,8 +2,8 @@ package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.Member;
-import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
+import dev.ordeal.agent.postgres.slots.LogicalSlotAccess;
 import java.util.Optional;
 
 /**
@@ -39,5 +39,6 @@ public interface ServerTools {
 
   void archiveLastSegment();
 
-  boolean keepLogicalSlots(StoreView store, Optional<Upstream> leader);
+  /** The port to the logical slots. */
+  LogicalSlotAccess logicalSlots();
 }

@@ -75,7 +75,9 @@ public record SlotUpkeep(ServerComponents parts, ServerInspection inspection) {
     }
     SortedMap<String, Lsn> positions = new TreeMap<>();
     for (PhysicalSlots.Slot slot : present) {
-      if (slot.isPhysical() ? wanted.containsKey(slot.name()) : logical.contains(slot.name())) {
+      if (slot.isPhysical()
+          ? wanted.containsKey(slot.name())
+          : logical.contains(slot.name()) && !slot.lost()) {
         slot.position().ifPresent(lsn -> positions.put(slot.name(), lsn));
       }
     }

@@ -33,7 +33,7 @@ public record LocalServer(
             postmaster::socketDirectory);
     var titles = new ProcessTitles(postmaster);
     var sessions = ServerSessions.to(settings, address, titles);
-    var slotCopies = new SlotCopies(settings, directory);
+    var slotCopies = new SlotCopies(directory);
     var files =
         new LocalDataFiles(
             directory,

@@ -2,7 +2,6 @@ package dev.ordeal.agent.postgres.local;
 
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.Member;
-import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.control.ServerOperations;
@@ -10,6 +9,7 @@ import dev.ordeal.agent.postgres.control.ServerTools;
 import dev.ordeal.agent.postgres.creation.BootstrapProcedure;
 import dev.ordeal.agent.postgres.creation.ReplicaCreation;
 import dev.ordeal.agent.postgres.creation.ServerInstallation;
+import dev.ordeal.agent.postgres.slots.LogicalSlotAccess;
 import dev.ordeal.agent.postgres.storage.ArchiveCommand;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import java.util.Optional;
@@ -20,14 +20,12 @@ final class LocalTools implements ServerTools {
   private final ServerComponents parts;
   private final BootstrapProcedure bootstrap;
   private final ReplicaCreation replicas;
-  private final LogicalSlotKeeping logicalSlots;
 
   LocalTools(ServerInstallation installation, ServerOperations operations) {
     this.installation = installation;
     parts = operations.parts();
     bootstrap = new BootstrapProcedure(installation, operations);
     replicas = new ReplicaCreation(installation, parts);
-    logicalSlots = new LogicalSlotKeeping(installation, parts, operations.inspection());
     replicas.resume();
   }
 
@@ -82,8 +80,8 @@ final class LocalTools implements ServerTools {
   }
 
   @Override
-  public boolean keepLogicalSlots(StoreView store, Optional<Upstream> leader) {
-    return logicalSlots.keep(store, leader);
+  public LogicalSlotAccess logicalSlots() {
+    return new JdbcLogicalSlots(installation);
   }
 
   @Override

@@ -138,7 +138,7 @@ public final class PhysicalSlots {
     return !slot.active() && (slot.lost() || slot.holdsRows() && wanted.usedElsewhere());
   }
 
-  static Step drop(String name) {
+  public static Step drop(String name) {
     return new Step(Step.Kind.DROP, name, Optional.empty());
   }
 

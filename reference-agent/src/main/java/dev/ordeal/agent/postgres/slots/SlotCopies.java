@@ -1,95 +1,180 @@
 package dev.ordeal.agent.postgres.slots;
 
-import dev.ordeal.agent.policy.model.Upstream;
-import dev.ordeal.agent.postgres.connection.Connections;
 import dev.ordeal.agent.postgres.process.FileFailure;
-import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
+import dev.ordeal.agent.postgres.storage.FileTree;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.sql.Array;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Copies logical slots from the leader to a replica. No SQL function creates a slot at an earlier
  * position, but PostgreSQL reads the slots in the data directory at startup.
+ *
+ * <p>A slot also needs the WAL since its {@code restart_lsn}, which a recent copy lacks, and the
+ * leader's snapshot of that position: without it, decoding skips the transactions that commit until
+ * it has built another.
  */
 public final class SlotCopies {
-  private static final String READ =
-      "SELECT slot_name, restart_lsn::text,"
-          + " pg_read_binary_file('pg_replslot/' || slot_name || '/state')"
-          + " FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT temporary"
-          + " AND confirmed_flush_lsn IS NOT NULL AND slot_name = ANY (?)";
+  /** pg_basebackup and pg_rewind do not copy a folder with this prefix. */
+  private static final String STAGING = "pgsql_tmp.ordeal-slots";
 
-  private final ServerSettings settings;
-  private final DataDirectory directory;
-  private SortedMap<String, byte[]> fetched = new TreeMap<>();
+  private static final String WAL = "pg_wal";
+  private static final String SLOTS = "pg_replslot";
+  private static final List<String> DECODING =
+      List.of("pg_logical/snapshots", "pg_logical/mappings");
 
-  public SlotCopies(ServerSettings settings, DataDirectory directory) {
-    this.settings = settings;
-    this.directory = directory;
+  /** Offset of {@code restart_lsn} in PostgreSQL's {@code ReplicationSlotOnDisk}. */
+  private static final int RESTART_AT = 96;
+
+  /** The leader's data directory; paths are relative to it. */
+  public interface Source {
+    List<String> list(String folder) throws SQLException;
+
+    /** Returns false if the file does not exist. */
+    boolean copy(String file, Path target) throws SQLException, IOException;
   }
 
   /**
-   * Fetches the slots for the next start as a replica, except those that need WAL no longer
-   * available here.
-   *
-   * @return whether any slot was fetched
+   * @param restart the oldest WAL that the slots need
+   * @param localFrom the WAL from here on was not fetched
    */
-  public boolean fetch(Upstream leader, SortedSet<String> names) throws SQLException {
-    SortedMap<String, byte[]> found = new TreeMap<>();
-    try (Connection connection = Connections.open(settings, leader);
-        PreparedStatement statement = connection.prepareStatement(READ)) {
-      Array wanted = connection.createArrayOf("text", names.toArray());
-      statement.setArray(1, wanted);
-      try (ResultSet rows = statement.executeQuery()) {
-        while (rows.next()) {
-          if (directory.hasWal(Lsn.parse(rows.getString(2)))) {
-            found.put(rows.getString(1), rows.getBytes(3));
+  private record Fetched(Lsn restart, Lsn localFrom) {}
+
+  private final DataDirectory directory;
+  private final Path staging;
+  private Optional<Fetched> fetched = Optional.empty();
+  private boolean accepted;
+
+  /** Counts the calls of {@link #forget}, which cannot wait for a fetch. */
+  private long discarded;
+
+  public SlotCopies(DataDirectory directory) {
+    this.directory = directory;
+    this.staging = directory.path().resolve(STAGING);
+  }
+
+  /** Fetches the slots, and the segments that they need before the one with {@code replayed}. */
+  public void fetch(Source leader, List<String> names, Lsn replayed) throws SQLException {
+    long attempt = discard();
+    try {
+      Files.createDirectory(staging, FileTree.PRIVATE);
+      List<Lsn> restarts = new ArrayList<>();
+      for (String name : names) {
+        byte[] state = Files.readAllBytes(require(leader, SLOTS + "/" + name + "/state"));
+        restarts.add(
+            new Lsn(ByteBuffer.wrap(state).order(ByteOrder.nativeOrder()).getLong(RESTART_AT)));
+      }
+      for (String folder : DECODING) {
+        for (String file : leader.list(folder)) {
+          if (!file.endsWith(".tmp")) {
+            stage(leader, folder + "/" + file);
           }
         }
       }
+      Lsn restart = Collections.min(restarts);
+      fetchWal(leader, directory.segmentsBetween(leader.list(WAL), restart, replayed));
+      hold(attempt, new Fetched(restart, Collections.max(List.of(restart, replayed))));
+    } catch (IOException e) {
+      throw FileFailure.of("copy the logical slots from the leader", e);
+    } finally {
+      removeUnlessHeld();
     }
-    hold(found);
-    return !found.isEmpty();
   }
 
-  /**
-   * @param states content of the slots' state files by name
-   */
-  public synchronized void hold(SortedMap<String, byte[]> states) {
-    fetched = states;
+  /** Also those that exist here: the restart that installs the slots may remove them. */
+  private void fetchWal(Source leader, List<String> segments) throws SQLException, IOException {
+    if (!directory.hasRoomFor(2L * segments.size())) {
+      throw new IOException(
+          "too little space for the " + segments.size() + " WAL segments that they need");
+    }
+    for (String segment : segments) {
+      require(leader, WAL + "/" + segment);
+    }
+  }
+
+  private Path require(Source leader, String file) throws SQLException, IOException {
+    return stage(leader, file).orElseThrow(() -> new IOException("it has removed " + file));
+  }
+
+  private Optional<Path> stage(Source leader, String file) throws SQLException, IOException {
+    Path target = staging.resolve(file);
+    if (!Files.isDirectory(staging)) {
+      throw new IOException("the copy was discarded");
+    }
+    Files.createDirectories(target.resolveSibling(""), FileTree.PRIVATE);
+    if (!leader.copy(file, target)) {
+      Files.deleteIfExists(target);
+      return Optional.empty();
+    }
+    AtomicFile.fsync(target);
+    return Optional.of(target);
+  }
+
+  private synchronized void hold(long attempt, Fetched slots) {
+    fetched = Optional.of(slots).filter(_ -> attempt == discarded);
+  }
+
+  /** Lets {@link #install} use the fetched slots; false if there are none. */
+  public synchronized boolean accept() {
+    accepted = fetched.isPresent();
+    return accepted;
   }
 
   /** Discards the fetched slots, which do not match a replaced data directory. */
   public void forget() {
-    hold(new TreeMap<>());
+    discard();
   }
 
-  /** Writes the slots into the data directory; the server must be down. */
+  private synchronized long discard() {
+    fetched = Optional.empty();
+    accepted = false;
+    removeUnlessHeld();
+    return ++discarded;
+  }
+
+  private synchronized void removeUnlessHeld() {
+    try {
+      if (fetched.isEmpty()) {
+        FileTree.delete(staging);
+      }
+    } catch (IOException e) {
+      throw FileFailure.of("remove " + staging, e);
+    }
+  }
+
+  /** Moves the accepted slots into place; the server must be down. */
   public synchronized void install() {
     try {
-      for (var slot : fetched.entrySet()) {
-        Path folder = directory.path().resolve("pg_replslot").resolve(slot.getKey());
-        if (!Files.exists(folder)) {
-          // The server refuses to start with a slot that has no state, but removes any *.tmp.
-          Path temporary = folder.resolveSibling(slot.getKey() + ".tmp");
-          Files.createDirectories(
-              temporary,
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-          AtomicFile.write(temporary.resolve("state"), slot.getValue());
-          Files.move(temporary, folder);
-          AtomicFile.fsync(folder.resolveSibling(""));
+      Fetched slots = fetched.filter(_ -> accepted).orElse(null);
+      if (slots == null || !directory.hasWal(slots.localFrom)) {
+        return;
+      }
+      for (String segment : missing(WAL)) {
+        // The leader archives it.
+        AtomicFile.write(
+            directory.path().resolve(WAL + "/archive_status/" + segment + ".done"), "");
+        moveIn(WAL, segment);
+      }
+      for (String folder : DECODING) {
+        for (String file : missing(folder)) {
+          moveIn(folder, file);
+        }
+      }
+      if (directory.hasWal(slots.restart)) {
+        for (String name : missing(SLOTS)) {
+          moveIn(SLOTS, name);
         }
       }
     } catch (IOException e) {
@@ -97,5 +182,27 @@ public final class SlotCopies {
     } finally {
       forget();
     }
+  }
+
+  private List<String> missing(String folder) throws IOException {
+    Path from = staging.resolve(folder);
+    try (Stream<Path> files = Files.exists(from) ? Files.list(from) : Stream.empty()) {
+      return files
+          .map(file -> String.valueOf(file.getFileName()))
+          .filter(name -> Files.notExists(directory.path().resolve(folder).resolve(name)))
+          .toList();
+    }
+  }
+
+  /**
+   * In two steps, since {@code pg_wal} may be on another disk. PostgreSQL ignores {@code *.tmp}.
+   */
+  private void moveIn(String folder, String name) throws IOException {
+    Path to = directory.path().resolve(folder);
+    Path temporary = to.resolve(name + ".tmp");
+    FileTree.delete(temporary);
+    AtomicFile.fsync(Files.move(staging.resolve(folder).resolve(name), temporary));
+    Files.move(temporary, to.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.fsync(to);
   }
 }

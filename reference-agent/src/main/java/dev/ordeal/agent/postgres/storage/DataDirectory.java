@@ -255,20 +255,47 @@ public record DataDirectory(Path path) {
 
   /** Whether {@code pg_wal} has the segment that contains {@code position}, on any timeline. */
   public boolean hasWal(Lsn position) {
-    try (Stream<Path> files = Files.list(path.resolve("pg_wal"))) {
-      List<Path> segments =
-          files
-              .filter(file -> String.valueOf(file.getFileName()).matches(WalSegmentName.PATTERN))
-              .toList();
-      if (segments.isEmpty()) {
-        return false;
-      }
-      String wanted = WalSegmentName.of(0, position, Files.size(segments.getFirst()));
-      return segments.stream()
-          .anyMatch(file -> WalSegmentName.sameBytes(String.valueOf(file.getFileName()), wanted));
+    try {
+      String wanted = WalSegmentName.of(0, position, segmentSize());
+      return segments().stream().anyMatch(name -> WalSegmentName.sameBytes(name, wanted));
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /**
+   * The segments among {@code files} from the one with {@code from} to before the one with {@code
+   * to}.
+   */
+  public List<String> segmentsBetween(List<String> files, Lsn from, Lsn to) throws IOException {
+    String first = WalSegmentName.of(0, from, segmentSize());
+    String end = WalSegmentName.of(0, to, segmentSize());
+    return files.stream()
+        .filter(name -> name.matches(WalSegmentName.PATTERN))
+        .filter(name -> !WalSegmentName.precedes(name, first) && WalSegmentName.precedes(name, end))
+        .toList();
+  }
+
+  /** Whether the disks of the data and of {@code pg_wal} have room for so many segments. */
+  public boolean hasRoomFor(long segments) throws IOException {
+    long bytes = segments * segmentSize();
+    return Stream.of(path, path.resolve("pg_wal"))
+        .allMatch(it -> it.toFile().getUsableSpace() >= bytes);
+  }
+
+  private List<String> segments() throws IOException {
+    try (Stream<Path> files = Files.list(path.resolve("pg_wal"))) {
+      return files
+          .map(file -> String.valueOf(file.getFileName()))
+          .filter(name -> name.matches(WalSegmentName.PATTERN))
+          .toList();
+    }
+  }
+
+  private long segmentSize() throws IOException {
+    String any =
+        segments().stream().findAny().orElseThrow(() -> new IOException("pg_wal has no segment"));
+    return Files.size(path.resolve("pg_wal").resolve(any));
   }
 
   public TimelineFiles timelineFiles() {

@@ -14,11 +14,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes folders recursively without following links inside them. */
-final class FileTree {
+public final class FileTree {
   /** Created by mkfs at the root of a file system; only root may read it. */
   private static final String LOST_AND_FOUND = "lost+found";
 
-  static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
+  public static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   private FileTree() {}
@@ -29,7 +29,7 @@ final class FileTree {
   }
 
   /** Deletes a file, link or folder if it exists. */
-  static void delete(Path tree) throws IOException {
+  public static void delete(Path tree) throws IOException {
     if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
       deleteBelow(tree);
     }

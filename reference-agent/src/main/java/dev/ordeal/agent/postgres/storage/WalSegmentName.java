@@ -33,4 +33,9 @@ final class WalSegmentName {
   static boolean sameBytes(String segment, String other) {
     return segment.substring(TIMELINE_DIGITS).equals(other.substring(TIMELINE_DIGITS));
   }
+
+  /** Whether {@code segment} covers earlier WAL positions, on any timeline. */
+  static boolean precedes(String segment, String other) {
+    return segment.substring(TIMELINE_DIGITS).compareTo(other.substring(TIMELINE_DIGITS)) < 0;
+  }
 }

@@ -15,8 +15,10 @@ import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.Servers;
 import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.local.LocalServer;
+import dev.ordeal.agent.postgres.slots.LeaderFiles;
 import dev.ordeal.agent.postgres.slots.SlotCopies;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
+import dev.ordeal.names.Lsn;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -145,27 +146,15 @@ final class ReplicaCreationTest {
 
   /** The slots refer to WAL that the rewind has undone. */
   @Test
-  void logical_slots_fetched_before_a_rewind_are_discarded() throws IOException {
-    Path slots = Files.createDirectories(directory.path().resolve("pg_replslot"));
-    SortedMap<String, byte[]> changes = new TreeMap<>(Map.of("changes", new byte[] {1}));
+  void logical_slots_fetched_before_a_rewind_are_discarded() throws Exception {
+    Files.write(directory.path().resolve("pg_wal/000000160000000000000001"), new byte[1 << 20]);
     tool("pg_rewind", WRITES);
-    slotCopies.hold(changes);
-    replicaCreation.rewind(LEADER);
-    slotCopies.install();
-    assertThat(slots).isEmptyDirectory();
-    slotCopies.hold(changes);
-    slotCopies.install();
-    assertThat(slots.resolve("changes/state")).hasBinaryContent(new byte[] {1});
-  }
+    slotCopies.fetch(
+        LeaderFiles.withSlot("changes", 1 << 20), List.of("changes"), new Lsn(1 << 20));
 
-  /** PostgreSQL does not start with a slot directory that has no state file. */
-  @Test
-  void a_logical_slot_that_cannot_be_written_is_not_installed() throws IOException {
-    Path slots = directory.path().resolve("pg_replslot");
-    Files.createDirectories(slots.resolve("changes.tmp/state/in-the-way"));
-    slotCopies.hold(new TreeMap<>(Map.of("changes", new byte[] {1})));
-    assertThatThrownBy(slotCopies::install).hasMessageContaining("logical slots");
-    assertThat(slots.resolve("changes")).doesNotExist();
+    replicaCreation.rewind(LEADER);
+
+    assertThat(slotCopies.accept()).isFalse();
   }
 
   @Test

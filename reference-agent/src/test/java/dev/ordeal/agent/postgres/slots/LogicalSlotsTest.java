@@ -5,27 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.configuration.DynamicReader;
 import dev.ordeal.agent.configuration.ReadingLocal;
 import dev.ordeal.agent.policy.model.DynamicSettings;
-import dev.ordeal.agent.postgres.slots.LogicalSlots.Plan;
-import dev.ordeal.agent.postgres.slots.LogicalSlots.Replica;
-import dev.ordeal.agent.postgres.slots.LogicalSlots.Step;
 import dev.ordeal.names.Lsn;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * The slot {@code feed} in the database {@code shop} is permanent; its position on the leader is
- * 800.
- */
+/** The slot {@code feed} in the database {@code shop} is permanent. */
 final class LogicalSlotsTest {
   private static final Map<String, Object> FEED =
       Map.of("type", "logical", "database", "shop", "plugin", "pgoutput");
-  private static final Step CREATED =
-      new Step(
-          "shop", "SELECT pg_create_logical_replication_slot(?, ?)", List.of("feed", "pgoutput"));
-  private static final Step DROPPED =
-      new Step("shop", "SELECT pg_drop_replication_slot(?)", List.of("feed"));
+  private static final LogicalSlots.Wanted WANTED =
+      new LogicalSlots.Wanted("feed", "shop", "pgoutput");
+  private static final Set<String> RECORDED = Set.of(WANTED.origin());
+  private static final Set<String> NONE = Set.of();
 
   private static PhysicalSlots.Slot feed(
       String plugin, long confirmed, boolean active, boolean lost) {
@@ -47,39 +41,54 @@ final class LogicalSlotsTest {
     return DynamicReader.read(dynamic, ReadingLocal.minimal(), false).settings();
   }
 
-  private static Plan onLeader(PhysicalSlots.Slot... present) {
-    return plan(Optional.empty(), present);
-  }
-
-  private static Plan onReplica(long replayed, PhysicalSlots.Slot... present) {
-    return plan(
-        Optional.of(new Replica(Map.of("feed", new Lsn(800)), Optional.of(new Lsn(replayed)))),
-        present);
-  }
-
-  private static Plan plan(Optional<Replica> replica, PhysicalSlots.Slot... present) {
+  private static LogicalSlots.LeaderPlan onLeader(
+      Set<String> origins, Set<String> published, PhysicalSlots.Slot... present) {
     var wanted = LogicalSlots.wanted(settings(Map.of("slots", Map.of("feed", FEED))));
-    return LogicalSlots.plan(List.of(present), wanted, replica);
+    return LogicalSlots.onLeader(List.of(present), wanted, origins, published);
+  }
+
+  private static LogicalSlots.ReplicaPlan onReplica(PhysicalSlots.Slot... present) {
+    return LogicalSlots.onReplica(List.of(present), List.of(WANTED));
   }
 
   @Test
-  void the_leader_creates_slots_and_a_replica_copies_them() {
-    assertThat(onLeader().steps()).containsExactly(CREATED);
-    assertThat(onLeader().toCopy()).isEmpty();
-    assertThat(onReplica(900).steps()).isEmpty();
-    assertThat(onReplica(900).toCopy()).containsExactly("feed");
+  void the_leader_creates_a_new_slot_and_a_replica_copies_it() {
+    assertThat(onLeader(NONE, NONE).toCreate()).containsExactly(WANTED);
+    assertThat(onLeader(NONE, NONE).lost()).isEmpty();
+    assertThat(onReplica().toCopy()).containsExactly(WANTED);
   }
 
   @Test
-  void a_replica_advances_its_slot_to_the_leaders_position_but_not_past_its_replay() {
-    assertThat(onReplica(900, feed("pgoutput", 500, false, false)).steps())
-        .extracting(Step::values)
-        .containsExactly(List.of("feed", new Lsn(800).toString()));
-    assertThat(onReplica(700, feed("pgoutput", 500, false, false)).steps())
-        .extracting(Step::values)
-        .containsExactly(List.of("feed", new Lsn(700).toString()));
-    assertThat(onReplica(900, feed("pgoutput", 800, false, false)).steps()).isEmpty();
-    assertThat(onLeader(feed("pgoutput", 500, false, false)).steps()).isEmpty();
+  void a_slot_that_has_existed_is_not_created_again() {
+    for (var plan :
+        List.of(
+            onLeader(RECORDED, NONE),
+            onLeader(NONE, Set.of("feed")),
+            onLeader(NONE, NONE, feed("pgoutput", 500, false, true)),
+            onLeader(RECORDED, NONE, feed("wal2json", 500, false, false)))) {
+      assertThat(plan.toCreate()).isEmpty();
+      assertThat(plan.lost()).containsExactly("feed");
+    }
+  }
+
+  @Test
+  void a_slot_that_somebody_else_has_created_is_recorded() {
+    var plan = onLeader(NONE, NONE, feed("pgoutput", 500, true, false));
+
+    assertThat(plan.toRecord()).isEqualTo(RECORDED);
+    assertThat(plan.lost()).isEmpty();
+    assertThat(onLeader(NONE, Set.of("feed")).toRecord()).isEqualTo(RECORDED);
+    assertThat(onLeader(RECORDED, NONE, feed("pgoutput", 500, true, false)).toRecord()).isEmpty();
+  }
+
+  @Test
+  void another_plugin_in_the_configuration_replaces_an_inactive_slot() {
+    Set<String> former = Set.of(new LogicalSlots.Wanted("feed", "shop", "wal2json").origin());
+    var plan = onLeader(former, Set.of("feed"), feed("wal2json", 500, false, false));
+
+    assertThat(plan.toCreate()).containsExactly(WANTED);
+    assertThat(plan.toForget()).isEqualTo(former);
+    assertThat(onLeader(former, NONE, feed("wal2json", 500, true, false)).toCreate()).isEmpty();
   }
 
   @Test
@@ -99,18 +108,17 @@ final class LogicalSlotsTest {
               false,
               true,
               synced);
-      assertThat(onReplica(900, slot).steps()).hasSize(synced ? 0 : 1);
+
+      assertThat(onReplica(slot).toAdvance()).hasSize(synced ? 0 : 1);
     }
   }
 
   @Test
-  void an_unusable_slot_is_replaced_unless_it_is_active() {
-    assertThat(onLeader(feed("wal2json", 500, false, false)).steps())
-        .containsExactly(DROPPED, CREATED);
-    Plan plan = onReplica(900, feed("pgoutput", 500, false, true));
-    assertThat(plan.steps()).containsExactly(DROPPED);
-    assertThat(plan.toCopy()).containsExactly("feed");
-    assertThat(onLeader(feed("wal2json", 500, true, false)).steps()).isEmpty();
+  void a_replica_replaces_an_invalid_copy() {
+    var plan = onReplica(feed("pgoutput", 500, false, true));
+
+    assertThat(plan.toDrop()).containsExactly("feed");
+    assertThat(plan.toCopy()).containsExactly(WANTED);
   }
 
   @Test

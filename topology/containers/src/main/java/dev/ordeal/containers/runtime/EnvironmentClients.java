@@ -81,7 +81,8 @@ public record EnvironmentClients(
         plan.nodes().stream().anyMatch(node -> PortPurposes.isServed(plan, node, ServicePorts.REST))
             ? patroni
             : new RepmgrManager(world, probes, environment.containers()::member);
-    Sessions sessions = JdbcSessions.throughLinks(plan, addresses, logins.workload());
+    Sessions sessions =
+        JdbcSessions.throughLinks(plan, addresses, logins.workload(), logins.superuser());
     return new EnvironmentClients(
         probes, sessions, new ContainerFaults(context), patroni, manager, logins, names);
   }

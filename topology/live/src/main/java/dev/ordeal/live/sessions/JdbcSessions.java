@@ -4,6 +4,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.ChangeStream;
 import dev.ordeal.environment.running.Session;
 import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.environment.running.Sessions;
@@ -64,10 +65,20 @@ public final class JdbcSessions implements Sessions {
 
   /** Sessions through the clients' links. Those for a port that the route lacks are refused. */
   public static Sessions throughLinks(EnvironmentPlan plan, Addresses addresses, Login login) {
+    return throughLinks(plan, addresses, login, Optional.empty());
+  }
+
+  /**
+   * As {@link #throughLinks(EnvironmentPlan, Addresses, Login)}.
+   *
+   * @param consumer a login that may use replication slots
+   */
+  public static Sessions throughLinks(
+      EnvironmentPlan plan, Addresses addresses, Login login, Optional<Login> consumer) {
     var nodes =
         new ServingNodes(
             addresses::memberAt, plan.nodes(), node -> startTime(addresses, node, login));
-    return new Route(plan, addresses, login, nodes).sessions(0, addresses::listen);
+    return new Route(plan, addresses, login, consumer, nodes).sessions(0, addresses::listen);
   }
 
   /**
@@ -105,12 +116,17 @@ public final class JdbcSessions implements Sessions {
     };
   }
 
-  private record Route(EnvironmentPlan plan, Addresses addresses, Login login, ServingNodes nodes) {
+  private record Route(
+      EnvironmentPlan plan,
+      Addresses addresses,
+      Login login,
+      Optional<Login> consumer,
+      ServingNodes nodes) {
     boolean hasClientAddresses() {
       return plan.readLinks().stream().anyMatch(link -> ClientAddresses.areSentOn(plan, link));
     }
 
-    Sessions sessions(int client, Function<Link, Endpoint> endpoints) {
+    OfRoute sessions(int client, Function<Link, Endpoint> endpoints) {
       Optional<String> address =
           Optional.of(ClientAddresses.of(client)).filter(_ -> hasClientAddresses());
       Function<Entry, HostList> hostsOf =
@@ -132,7 +148,20 @@ public final class JdbcSessions implements Sessions {
     }
   }
 
-  private record OfRoute(Route route, Sessions sessions) implements Sessions {
+  private record OfRoute(Route route, JdbcSessions sessions) implements Sessions {
+    @Override
+    public ChangeStream openChangeStream(String slot, Duration limit) throws SessionFailure {
+      if (route.consumer.isEmpty()) {
+        return Sessions.super.openChangeStream(slot, limit);
+      }
+      var own =
+          new Route(
+              route.plan, route.addresses, route.consumer.get(), Optional.empty(), route.nodes);
+      HostList hosts =
+          own.sessions(0, route.addresses::listen).sessions.hostsOf.apply(new Entry.Primary());
+      return JdbcChangeStream.open(hosts, slot, limit);
+    }
+
     @Override
     public Session open(Entry entry, Duration limit) throws SessionFailure {
       if (entry instanceof Entry.Replicas && !route.plan.takesReads()) {

@@ -5,6 +5,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
@@ -19,6 +20,12 @@ public interface Sessions {
    * @throws SessionFailure when it cannot be opened within {@code limit}
    */
   Session open(Entry entry, Duration limit) throws SessionFailure;
+
+  /** Connects to the primary to read a slot that has the plugin {@code test_decoding}. */
+  default ChangeStream openChangeStream(String slot, Duration limit) throws SessionFailure {
+    throw new SessionFailure(
+        ClientOutcome.DEFINITE, "no-login", "no login for replication slots is known", null);
+  }
 
   /**
    * Whether sessions may be few, as in a user's project: Pgpool-II admits 32 by default, and lets

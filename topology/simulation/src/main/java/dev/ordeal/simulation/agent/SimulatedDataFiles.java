@@ -39,7 +39,9 @@ record SimulatedDataFiles(
   public void growReserve() {}
 
   @Override
-  public void installSlotCopies() {}
+  public void installSlotCopies() {
+    server.data().logicalSlots().install();
+  }
 
   @Override
   public void probeWalDisk() {

@@ -34,8 +34,8 @@ import java.util.function.Function;
  * own connection; the server may be older.
  *
  * <p>Not simulated: the text of configuration files, the pause of replay for other parameters than
- * {@code max_connections}, callbacks and other scripts, custom methods to create replicas, logical
- * slots, the upstream of a standby cluster, the time of the last replayed transaction.
+ * {@code max_connections}, callbacks and other scripts, custom methods to create replicas, the
+ * upstream of a standby cluster, the time of the last replayed transaction.
  *
  * @param process the process of the agent
  * @param group the tasks of the agent
@@ -86,6 +86,11 @@ public record SimulatedPostgres(
                 calls.on(LocalQueries.class, new SimulatedQueries(world, server, delays))),
             calls.on(UpstreamQueries.class, new SimulatedUpstreams(world, servers, connections)));
     var copies = new SimulatedReplicaCreation(world, server, servers, connections, delays);
+    var slots =
+        new SimulatedSlotAccess(
+            server,
+            new SimulatedLocalSession(world, server, delays),
+            new SimulatedUpstreams(world, servers, connections));
     var postgres =
         new PostgresServer(
             ServerComponents.of(world, group, "simulated", name, () -> NO_COMMANDS, ports),
@@ -97,6 +102,7 @@ public record SimulatedPostgres(
                         server,
                         delays,
                         copies,
+                        slots,
                         operations,
                         new SimulatedBacklog(server, operations.parts()))));
     Map<String, InterceptedPort.Interceptor> delayed = new HashMap<>();

@@ -114,7 +114,10 @@ final class SimulatedQueries implements LocalQueries {
     }
     switch (step.kind()) {
       case CREATE -> data.createSlot(step.name());
-      case DROP -> data.slots().drop(step.name());
+      case DROP -> {
+        data.slots().drop(step.name());
+        data.logicalSlots().drop(step.name());
+      }
       case ADVANCE -> data.slots().advance(step.name(), step.position().orElseThrow().bytes());
     }
   }

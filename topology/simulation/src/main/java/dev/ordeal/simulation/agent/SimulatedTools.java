@@ -5,10 +5,10 @@ import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
-import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.ServerOperations;
 import dev.ordeal.agent.postgres.control.ServerTools;
+import dev.ordeal.agent.postgres.slots.LogicalSlotAccess;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
@@ -23,6 +23,7 @@ record SimulatedTools(
     SimulatedServer server,
     DelaySampler delays,
     SimulatedReplicaCreation copies,
+    LogicalSlotAccess logicalSlots,
     ServerOperations operations,
     SimulatedBacklog backlog)
     implements ServerTools {
@@ -108,10 +109,5 @@ record SimulatedTools(
   public void rewind(Upstream leader) {
     backlog.save(Optional.of(leader));
     copies.rewind(leader);
-  }
-
-  @Override
-  public boolean keepLogicalSlots(StoreView store, Optional<Upstream> leader) {
-    return false;
   }
 }

@@ -45,7 +45,7 @@ record SimulatedUpstreams(
     return new SimulatedProbe(world, connections, source, servers.apply(source.host()));
   }
 
-  private <T> T ask(Upstream source, Function<SimulatedServer, T> question) throws SQLException {
+  <T> T ask(Upstream source, Function<SimulatedServer, T> question) throws SQLException {
     Connection connection =
         connections
             .open(source.host(), source.port())

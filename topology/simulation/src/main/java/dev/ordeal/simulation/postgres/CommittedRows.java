@@ -5,11 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The data visible to transactions: the result of all applied records in WAL order. */
 final class CommittedRows {
   private final Map<String, Rows> rows = new HashMap<>();
   private final Map<String, Long> registers = new HashMap<>();
+  private final Set<String> origins = new TreeSet<>();
   private int applied;
   private OptionalInt maxConnections = OptionalInt.empty();
 
@@ -60,6 +63,7 @@ final class CommittedRows {
     maxConnections = OptionalInt.empty();
     rows.clear();
     registers.clear();
+    origins.clear();
     applied = 0;
   }
 
@@ -70,6 +74,13 @@ final class CommittedRows {
       }
       case WalChange.SetRegister(String key, long value) -> registers.put(key, value);
       case WalChange.ParameterChange(int value) -> maxConnections = OptionalInt.of(value);
+      case WalChange.Origin(String name, boolean exists) -> {
+        if (exists) {
+          origins.add(name);
+        } else {
+          origins.remove(name);
+        }
+      }
       case WalChange.Probe probe -> {}
       case WalChange.Tables tables -> {}
       case WalChange.EndOfRecovery end -> {}
@@ -82,6 +93,10 @@ final class CommittedRows {
   long latest(String writer) {
     Rows own = rows.get(writer);
     return own == null ? 0 : own.latest;
+  }
+
+  Set<String> origins() {
+    return Set.copyOf(origins);
   }
 
   long register(String key) {

@@ -26,4 +26,9 @@ public sealed interface Query {
 
   /** All numbers of a writer; answers {@link QueryResult.Numbers}. */
   record Rows(String writer) implements Query {}
+
+  /** The unconfirmed changes of a logical slot; answers {@link QueryResult.Changes}. */
+  record ReadChanges(String slot) implements Query {}
+
+  record ConfirmChanges(String slot, long position) implements Query {}
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.simulation.postgres;
 
+import dev.ordeal.environment.running.ChangeStream;
 import java.util.List;
 
 /** The result of a login or a statement. */
@@ -23,6 +24,8 @@ public sealed interface QueryResult {
   record Names(List<String> names) implements QueryResult {}
 
   record Numbers(List<Long> numbers) implements QueryResult {}
+
+  record Changes(ChangeStream.Batch batch) implements QueryResult {}
 
   /** The statement failed with the SQLSTATE {@code state}; the session stays open. */
   record Failed(String state, String message) implements QueryResult {}

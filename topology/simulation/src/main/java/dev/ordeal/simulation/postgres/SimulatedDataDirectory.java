@@ -25,6 +25,7 @@ public final class SimulatedDataDirectory {
   long flushed = WriteAheadLog.FIRST_BYTE;
   Timelines timelines = Timelines.FIRST;
   private final ReplicationSlots slots = new ReplicationSlots();
+  private final SimulatedLogicalSlots logicalSlots = new SimulatedLogicalSlots(this);
   private final SimulatedConfigurationFiles files = new SimulatedConfigurationFiles();
 
   final SimulatedWalFolder walFolder = new SimulatedWalFolder(this);
@@ -106,8 +107,14 @@ public final class SimulatedDataDirectory {
    * retains.
    */
   void recycleWal() {
-    long needed = Math.min(Math.min(checkpoint, slots.oldest()), flushed - files.walKeepSize());
+    long retained = Math.min(slots.oldest(), logicalSlots.oldest());
+    long needed = Math.min(Math.min(checkpoint, retained), flushed - files.walKeepSize());
     oldestWal = Math.max(oldestWal, needed - Math.floorMod(needed, WriteAheadLog.SEGMENT_BYTES));
+  }
+
+  /** Adds older WAL from another server. */
+  void receiveWalFrom(long position) {
+    oldestWal = Math.min(oldestWal, position);
   }
 
   /** A new slot retains WAL from the last checkpoint on. */
@@ -136,6 +143,10 @@ public final class SimulatedDataDirectory {
 
   public ReplicationSlots slots() {
     return slots;
+  }
+
+  public SimulatedLogicalSlots logicalSlots() {
+    return logicalSlots;
   }
 
   public SimulatedConfigurationFiles files() {
@@ -195,6 +206,7 @@ public final class SimulatedDataDirectory {
     ready.clear();
     openSegment = flushed / WriteAheadLog.SEGMENT_BYTES;
     slots.clear();
+    logicalSlots.clear();
     files.empty();
     state = SHUT_DOWN;
     checkpoint = WriteAheadLog.FIRST_BYTE;
@@ -224,6 +236,7 @@ public final class SimulatedDataDirectory {
     ready.clear();
     openSegment = flushed / WriteAheadLog.SEGMENT_BYTES;
     walFolder.addHistories(timelines);
+    logicalSlots.clear();
     files.copy(source.files);
     state = IN_RECOVERY;
     checkpoint = Math.min(source.checkpoint, end);

@@ -263,6 +263,11 @@ public final class SimulatedServer {
     return true;
   }
 
+  /** Creates or drops a replication origin on a running primary, without waiting for the commit. */
+  public void setOrigin(String name, boolean exists) {
+    running().statements().setOrigin(name, exists);
+  }
+
   /** Runs {@code work} once the server is scheduled; does nothing while it is down. */
   private void signal(Consumer<Instance> work) {
     Instance now = instance;

@@ -41,6 +41,15 @@ final class Statements {
           swap(key, current -> current == expected, value, done);
       case Query.ReadLatest(String writer) -> done.accept(done(data.tables.latest(writer)));
       case Query.ReadRegister(String key) -> done.accept(done(data.tables.register(key)));
+      case Query.ReadChanges(String slot) -> {
+        if (!refusesWrites(done)) {
+          done.accept(data.logicalSlots().read(slot));
+        }
+      }
+      case Query.ConfirmChanges(String slot, long position) -> {
+        data.logicalSlots().advance(slot, position);
+        done.accept(done(0));
+      }
       case Query.View() -> done.accept(view());
       case Query.Streaming() ->
           done.accept(
@@ -53,6 +62,10 @@ final class Statements {
       case Query.Rows(String writer) ->
           done.accept(new QueryResult.Numbers(data.tables.numbers(writer)));
     }
+  }
+
+  void setOrigin(String name, boolean exists) {
+    wal.write(new WalChange.Origin(name, exists), () -> {});
   }
 
   private QueryResult done(long value) {

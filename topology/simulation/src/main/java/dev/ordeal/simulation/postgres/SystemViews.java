@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the system views and functions of a running server show. */
 public final class SystemViews {
@@ -152,20 +153,21 @@ public final class SystemViews {
 
   public List<PhysicalSlots.Slot> slots() {
     instance.senders().advanceSlots();
-    return data.slots().positions().entrySet().stream()
-        .map(slot ->
-            new PhysicalSlots.Slot(
-                slot.getKey(),
-                "physical",
-                instance.senders().use(slot.getKey()),
-                Optional.of(new Lsn(slot.getValue())),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                false,
-                false,
-                false))
-        .toList();
+    Stream<PhysicalSlots.Slot> physical =
+        data.slots().positions().entrySet().stream()
+            .map(slot ->
+                new PhysicalSlots.Slot(
+                    slot.getKey(),
+                    "physical",
+                    instance.senders().use(slot.getKey()),
+                    Optional.of(new Lsn(slot.getValue())),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    false,
+                    false,
+                    false));
+    return Stream.concat(physical, data.logicalSlots().rows().stream()).toList();
   }
 }

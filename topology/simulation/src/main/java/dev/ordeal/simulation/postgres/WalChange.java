@@ -19,6 +19,14 @@ sealed interface WalChange {
     }
   }
 
+  /** Creates or drops a replication origin. */
+  record Origin(String name, boolean exists) implements WalChange {
+    @Override
+    public int bytes() {
+      return 264;
+    }
+  }
+
   /** A sensor's write. */
   record Probe() implements WalChange {
     static final Probe ONE = new Probe();

@@ -1,0 +1,94 @@
+package dev.ordeal.checks;
+
+import dev.ordeal.analysis.HeldAtTheEnd;
+import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.evidence.Range;
+import dev.ordeal.names.Internal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Holds if the consumer of a logical slot has skipped at most {@code atMost} appends. An append was
+ * skipped if it was sent after the consumer's first read, was acknowledged, is present at the end
+ * and was not received, although the consumer has received a present one that was sent later. A
+ * consumer that gets errors instead, as from a missing slot, skips nothing.
+ *
+ * <p>Inconclusive if the consumer received no such append, or the final rows are missing.
+ */
+@Internal
+public record ChangesSkipped(long atMost) implements Check {
+  @Override
+  public String promise() {
+    return "changes-skipped";
+  }
+
+  @Override
+  public String bound() {
+    return CheckText.between(0, atMost);
+  }
+
+  @Override
+  public Verdict judge(Run run) {
+    var findings = new Findings(this, run);
+    List<Event.ConsumerState> states = run.evidence().of(Event.ConsumerState.class).toList();
+    Optional<Event.ConsumerState> first =
+        states.stream().filter(state -> state.error().isEmpty()).findFirst();
+    Optional<HeldAtTheEnd> held = HeldAtTheEnd.of(run);
+    if (first.isEmpty() || held.isEmpty()) {
+      findings.gap(
+          first.isEmpty()
+              ? "The consumer could never read its slot"
+              : "No node held the leader key at the end of the run");
+      return findings.verdict("");
+    }
+    List<Event.ClientOperation> acknowledged =
+        run.operations().stream()
+            .filter(o -> o.kind() == OperationKind.APPEND && o.outcome() == ClientOutcome.OK)
+            .filter(o -> o.sentNs() >= first.get().atNs())
+            .toList();
+    if (!acknowledged.stream().allMatch(held.get()::knows)) {
+      findings.gap("Not all rows on " + held.get().leader() + " were read at the end of the run");
+    }
+    Predicate<Event.ClientOperation> isReceived = received(run);
+    List<Event.ClientOperation> present = acknowledged.stream().filter(held.get()::has).toList();
+    List<Event.ClientOperation> received = present.stream().filter(isReceived).toList();
+    long reachedNs = received.stream().mapToLong(Event.ClientOperation::sentNs).max().orElse(0);
+    List<Event.ClientOperation> skipped =
+        present.stream().filter(isReceived.negate()).filter(o -> o.atNs() < reachedNs).toList();
+    if (received.isEmpty()) {
+      findings.gap("The consumer received none of the acknowledged writes that are present");
+    }
+    findings.figure("changes received", received.size(), "1");
+    findings.figure("changes skipped", skipped.size(), "1");
+    String sentence =
+        "The consumer of slot %s received %d acknowledged writes and skipped %d"
+            .formatted(first.get().slot(), received.size(), skipped.size());
+    if (skipped.size() > atMost) {
+      long fromNs = skipped.getFirst().atNs();
+      long toNs = skipped.getLast().atNs();
+      findings.violation(
+          sentence + ", acknowledged " + CheckText.from(fromNs, toNs),
+          List.of(held.get().leader()),
+          fromNs,
+          toNs);
+    }
+    return findings.verdict(
+        sentence + states.getLast().error().map("; its last read failed with "::concat).orElse(""));
+  }
+
+  private static Predicate<Event.ClientOperation> received(Run run) {
+    Map<String, List<Range>> byWriter = new TreeMap<>();
+    run.evidence()
+        .of(Event.ChangesReceived.class)
+        .forEach(each -> byWriter.put(each.writer(), each.numbers()));
+    return append ->
+        byWriter.getOrDefault(append.key(), List.of()).stream()
+            .anyMatch(range -> range.contains(append.value().orElseThrow()));
+  }
+}

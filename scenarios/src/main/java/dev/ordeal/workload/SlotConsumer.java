@@ -1,0 +1,87 @@
+package dev.ordeal.workload;
+
+import dev.ordeal.environment.running.ChangeStream;
+import dev.ordeal.environment.running.RowSummary;
+import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.environment.running.Sessions;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Recorder;
+import dev.ordeal.language.ConsumerPlan;
+import dev.ordeal.world.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Reads a logical slot through the primary port, and confirms what it has received. It never
+ * creates the slot, and continues at the slot's position.
+ */
+final class SlotConsumer {
+  private static final Duration LOGIN_LIMIT = Duration.ofSeconds(2);
+  private static final Duration READ_LIMIT = Duration.ofSeconds(10);
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(200);
+
+  private final World world;
+  private final Recorder recorder;
+  private final Sessions sessions;
+  private final ConsumerPlan plan;
+  private final SortedMap<String, SortedSet<Long>> received = new TreeMap<>();
+  private Optional<Event.ConsumerState> last = Optional.empty();
+  private boolean stopped;
+  private volatile boolean hasRead;
+
+  SlotConsumer(World world, Recorder recorder, Sessions sessions, ConsumerPlan plan) {
+    this.world = world;
+    this.recorder = recorder;
+    this.sessions = sessions;
+    this.plan = plan;
+  }
+
+  boolean hasRead() {
+    return hasRead;
+  }
+
+  void run() {
+    while (true) {
+      try (ChangeStream stream = sessions.openChangeStream(plan.slot(), LOGIN_LIMIT)) {
+        while (true) {
+          ChangeStream.Batch batch = stream.read(READ_LIMIT);
+          take(batch.appends(), Optional.empty());
+          hasRead = true;
+          if (batch.end().isPresent()) {
+            stream.confirm(batch.end().get(), READ_LIMIT);
+          }
+          world.sleep(plan.interval());
+        }
+      } catch (SessionFailure failure) {
+        take(List.of(), Optional.of(failure.error()));
+        world.sleep(PAUSE_AFTER_FAILURE);
+      }
+    }
+  }
+
+  private synchronized void take(List<ChangeStream.Append> appends, Optional<String> error) {
+    appends.forEach(
+        row -> received.computeIfAbsent(row.writer(), _ -> new TreeSet<>()).add(row.number()));
+    if (!stopped && last.filter(state -> state.error().equals(error)).isEmpty()) {
+      last = Optional.of(new Event.ConsumerState(recorder.nowNs(), plan.slot(), error));
+      recorder.record(last.get());
+    }
+  }
+
+  /** Records what was received; nothing is recorded afterwards. */
+  synchronized void stop() {
+    stopped = true;
+    received.forEach((writer, numbers) ->
+        recorder.record(
+            new Event.ChangesReceived(
+                recorder.nowNs(),
+                plan.slot(),
+                writer,
+                RowSummary.of(List.copyOf(numbers)).present())));
+  }
+}
