@@ -114,6 +114,7 @@ steps:
   - pause: { replay: any-replica }
   - pause: { checkpointer: leader }
   - disturb-calls: { node: leader, share: 10% }
+  - disturb-calls: { node: leader, share: 100%, only: starts } # promotions
   - resume: the-paused
   - cut: { between: every-node, and: every-dcs-member, services: [dcs, dcs-peers], by: silence }
     for: 5s
@@ -147,6 +148,7 @@ steps:
   - delete-keys: initialize
   - delete-keys: failover
   - delete-keys: history
+  - delete-keys: timeline
   - delete-keys: status
   - delete-keys: sync
   - delete-keys: failsafe
@@ -163,6 +165,8 @@ steps:
     background: on
   - reconfigure: { loop_wait: 2 }
   - restart-server: any-replica
+  - schedule: { restart-server: any-replica, in: 5s }
+  - schedule: { switchover: { to: any-replica }, in: 1h }
   - reinitialize: any-replica
   - replace-agent: { on: any-replica, by: reference } # patroni
   - maintenance: on
@@ -229,6 +233,7 @@ promises:
   data-intact: {}
   replicas-identical: {}
   archive-complete: {}
+  leader-when-possible: { within: 30s }
 expected:
   patroni:
     breaks: [writes-out, story]

@@ -12,8 +12,9 @@ import java.util.Optional;
  * Holds if the leader key passed to another node at most {@code atMost} times without a cause.
  * Causes are a fault or restart of the old leader, its server, agent or links; an operation on the
  * cluster; and faults that leave the store without an unaffected majority, where both ends of a
- * link count as affected. A cause counts until the ttl plus one loop wait after it was healed.
- * Faults of replicas and of a minority of the store are no cause, nor is a new certificate.
+ * link count as affected. A cause counts until the ttl plus one loop wait after it was healed. An
+ * operation that was scheduled on a leader counts as long as that node leads. Faults of replicas
+ * and of a minority of the store are no cause, nor is a new certificate.
  *
  * <p>Inconclusive if the leader key was not watched, or if it cannot be read and a node may have
  * led unnoticed. Also if the ttl is unknown and only a healed fault could explain a change.
@@ -92,6 +93,12 @@ public record FalseFailovers(long atMost) implements Check {
     long unaffected =
         members.stream().filter(m -> inForce.stream().noneMatch(f -> f.concerns(m))).count();
     return (!members.isEmpty() && unaffected <= members.size() / 2)
+        || run.faults().stream()
+            .anyMatch(f ->
+                f.fault().equals("schedule")
+                    && f.concerns(handover.from().node())
+                    && f.askedNs() <= handover.to().fromNs()
+                    && f.askedNs() >= handover.from().fromNs())
         || inForce.stream()
             .anyMatch(f -> OPERATIONS.contains(f.fault()) || f.concerns(handover.from().node()));
   }

@@ -20,7 +20,8 @@ import java.util.TreeSet;
  * free before it passes to another node; and no two nodes write on the same timeline.
  *
  * <p>With fast failover a standby replaces the key of a leader that can no longer commit. See
- * {@link Takeovers} for when that is no violation.
+ * {@link Takeovers} for when that is no violation. Nor is it one if a snapshot of the store brings
+ * back an older key, and its last holder takes it back.
  *
  * <p>Only the time counts in which a node certainly accepted writes, see {@link WriteSpan}; so a
  * handover within the duration of one write is no violation.
@@ -152,13 +153,28 @@ public record LeadersAtOnce(int atMost) implements Check {
       Optional<String> after = changes.get(i).leader();
       if (before.isPresent() && after.isPresent() && !before.equals(after)) {
         var term = new Span(before.get(), changes.get(i - 1).atNs(), changes.get(i).atNs());
-        judgeDirectHandover(run, term, after.get(), findings);
+        boolean isTakenBack =
+            i > 1 && isRestored(run, i - 1) && changes.get(i - 2).leader().equals(after);
+        if (!isRestored(run, i) && !isTakenBack) {
+          judgeDirectHandover(run, term, after.get(), findings);
+        }
       } else if (after.isPresent() && changes.get(i).creatorUnknown().orElse(false)) {
         findings.gap(
             "It is unknown whether the leader key was free when %s took it at %s, because it was overwritten before it was read"
                 .formatted(after.get(), DurationText.seconds(changes.get(i).atNs())));
       }
     }
+  }
+
+  /** Whether the change with this index is the first since the store was restored. */
+  private static boolean isRestored(Run run, int index) {
+    var changes = run.leaders().changes();
+    return run.faults().stream()
+        .filter(
+            fault -> fault.fault().equals("store-snapshot") && fault.targets().contains("all keys"))
+        .flatMap(fault -> fault.appliedNs().stream())
+        .anyMatch(
+            atNs -> changes.get(index - 1).atNs() <= atNs && atNs <= changes.get(index).atNs());
   }
 
   private static void judgeDirectHandover(Run run, Span term, String next, Findings findings) {

@@ -323,6 +323,10 @@ public sealed interface Event {
     }
   }
 
+  /** Only the simulation records it, for the promise {@code leader-when-possible}. */
+  @Internal
+  record ElectionSample(long atNs, ElectionFacts facts) implements Event {}
+
   /** The proxy sees {@code session} come from {@code address}. */
   record ClientAddress(long atNs, String session, String address) implements Event {}
 

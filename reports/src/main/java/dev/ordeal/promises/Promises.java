@@ -13,6 +13,7 @@ import dev.ordeal.checks.EveryNodeStreamsAgain;
 import dev.ordeal.checks.FalseFailovers;
 import dev.ordeal.checks.Integrity;
 import dev.ordeal.checks.LeaderChanges;
+import dev.ordeal.checks.LeaderWhenPossible;
 import dev.ordeal.checks.LeadersAtOnce;
 import dev.ordeal.checks.OldSessionsClosed;
 import dev.ordeal.checks.ProxyIsolated;
@@ -106,6 +107,12 @@ public final class Promises {
               new Breach(Topic.SPLIT_BRAIN, "two nodes accepted writes at once"),
               needs("", Capability.SERVERS),
               one(LEADERS, LeadersAtOnce::new)),
+          new PromiseType(
+              LeaderWhenPossible.PROMISE,
+              "the longest time without a primary while the running nodes could have elected one",
+              new Breach(Topic.LATE, "no leader was elected although one was possible"),
+              needs("writes", Capability.SIMULATION, Capability.STORAGE),
+              one(WITHIN, LeaderWhenPossible::new)),
           new PromiseType(
               "writes-misrouted",
               "successful writes on a node that was not the leader",

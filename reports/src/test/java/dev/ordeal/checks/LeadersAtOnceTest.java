@@ -330,4 +330,19 @@ class LeadersAtOnceTest {
         role,
         Optional.empty());
   }
+
+  @Test
+  void a_restored_key_and_its_return_are_no_handovers() {
+    var check = new LeadersAtOnce(1);
+
+    Runs.passes(check, olderKeyAfter("all keys").leader(17_500, "node2"));
+    Runs.fails(check, olderKeyAfter("all keys").leader(17_500, "node3"), "from node1 to node3");
+    Runs.fails(check, olderKeyAfter("a copy of the keys"), "from node2 to node1");
+  }
+
+  private static EvidenceBuilder olderKeyAfter(String snapshotTarget) {
+    return Runs.failover()
+        .fault(17_000, 17_000, 2, "store-snapshot", snapshotTarget)
+        .leader(17_200, "node1");
+  }
 }

@@ -75,6 +75,21 @@ class EventCodecTest {
           new Event.IdleClients(18, 50, 49),
           new Event.AddressSample(18, 17, "proxy1", Optional.of(true)),
           new Event.RecoverySample(18, "node2", Event.RecoverySample.Work.REPLAY),
+          new Event.ElectionSample(
+              18,
+              new ElectionFacts(
+                  List.of("node1"),
+                  new ElectionFacts.Settings(false, false, true, true, false, 1024),
+                  Optional.of(
+                      new ElectionFacts.Keys(
+                          Optional.of("node1"), List.of("node2"), 0, Optional.of(7L), List.of())),
+                  List.of(
+                      new ElectionFacts.Node(
+                          "node1",
+                          ElectionFacts.State.READY,
+                          List.of("node2"),
+                          true,
+                          new ElectionFacts.Wal(1, 7, false, new TreeMap<>(Map.of("w1", 3L))))))),
           new Event.ClientInterrupted(18, 1, 3, 9, true, 2, "08001"),
           new Event.ApplicationCall(18, 1, 17, Optional.of("hung")),
           new Event.ApplicationRows(18, List.of(new Range(1, 9)), List.of(4L)),

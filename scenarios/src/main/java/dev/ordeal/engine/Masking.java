@@ -119,6 +119,7 @@ final class Masking {
           Event.FastFailoverSample _,
           Event.AddressSample _,
           Event.RecoverySample _,
+          Event.ElectionSample _,
           Event.LeaderKeyChanged _,
           Event.StoreProbe _,
           Event.ProxySample _,

@@ -11,6 +11,7 @@ import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,12 @@ final class OperationRunner {
       case StepAction.Reinitialize a -> onEach(a.target(), Operation.Reinitialize::new);
       case StepAction.ReplaceAgent a ->
           onEach(a.target(), node -> new Operation.ReplaceAgent(node, a.by()));
+      case StepAction.Schedule a ->
+          operations(a.request()).stream()
+              .<Operation>map(later ->
+                  new Operation.Scheduled(
+                      later, world.wallClock().plus(a.in()).truncatedTo(ChronoUnit.MILLIS)))
+              .toList();
       case StepAction.Maintenance a -> List.of(new Operation.Maintenance(a.on()));
     };
   }
@@ -193,6 +200,7 @@ final class OperationRunner {
       case Operation.Reinitialize o -> List.of(o.node().value());
       case Operation.ReplaceAgent o -> List.of(o.node().value());
       case Operation.Reconfigure o -> List.of();
+      case Operation.Scheduled o -> targets(o.operation());
       case Operation.Maintenance o -> List.of();
     };
   }

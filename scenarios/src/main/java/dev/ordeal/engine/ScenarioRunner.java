@@ -59,6 +59,7 @@ final class ScenarioRunner {
   private final Workload workload;
   private final BackgroundLoad background;
   private final Sensors sensors;
+  private final ElectionSampling elections;
   private final StepRunner steps;
   private Optional<ApplicationWorkload> application = Optional.empty();
   private boolean hasSettled;
@@ -75,6 +76,7 @@ final class ScenarioRunner {
     this.isClusterWarm = isClusterWarm;
     this.logs = logs;
     background = new BackgroundLoad(run);
+    elections = new ElectionSampling(run);
     sensors =
         new Sensors(
             run.world(),
@@ -133,6 +135,7 @@ final class ScenarioRunner {
         .flatMap(start -> start.archiveFed().stream())
         .forEach(node -> run.note(ArchiveFedStandbys.note(node.value())));
     sensors.start();
+    elections.start(scenario);
     for (Blindfold off : scenario.sensorsOff()) {
       sensors.switchOff(off.sensor(), off.target());
     }
@@ -359,6 +362,7 @@ final class ScenarioRunner {
     } catch (Aborted interruptionRequest) {
       return EvidenceText.of(interruptionRequest);
     } finally {
+      elections.stop();
       sensors.stop();
     }
   }

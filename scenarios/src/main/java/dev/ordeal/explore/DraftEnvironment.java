@@ -76,6 +76,17 @@ record DraftEnvironment(
     return new DraftEnvironment(name, store, more);
   }
 
+  /** Adds a key to the dynamic configuration. */
+  DraftEnvironment withSetting(String name, Object value) {
+    Map<Object, Object> settings = new LinkedHashMap<>();
+    if (changes.get("agent") instanceof Map<?, ?> agent
+        && agent.get("configuration") instanceof Map<?, ?> old) {
+      settings.putAll(old);
+    }
+    settings.put(name, value);
+    return with("agent", group("configuration", settings));
+  }
+
   DraftEnvironment without(String key) {
     SequencedMap<String, Object> fewer = new LinkedHashMap<>(changes);
     fewer.remove(key);

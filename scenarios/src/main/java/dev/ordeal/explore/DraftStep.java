@@ -94,4 +94,9 @@ record DraftStep(
   DraftStep lasting(Duration other) {
     return new DraftStep(after, verb, meaning, Optional.of(other), background, essential);
   }
+
+  /** Only the end of the schedule heals it. */
+  DraftStep untilTheEnd() {
+    return new DraftStep(after, verb, meaning, Optional.empty(), background, essential);
+  }
 }

@@ -48,6 +48,9 @@ public final class Exploration {
   /** The version that new explorations use. */
   public static final int LATEST_GENERATOR = 3;
 
+  /** The highest version that can be selected. */
+  public static final int HIGHEST_GENERATOR = 4;
+
   private static final int ENVIRONMENTS_OF_FIRST_GENERATOR = 7;
   private static final int REPEAT_EVERY = 100;
 

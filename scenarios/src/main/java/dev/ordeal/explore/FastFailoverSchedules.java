@@ -19,14 +19,16 @@ final class FastFailoverSchedules {
         : shorter;
   }
 
-  static ScheduleKind kind(RandomGenerator random) {
+  static ScheduleKind kind(RandomGenerator random, boolean excuses) {
     return switch (random.nextInt(KIND_CASES)) {
       case 0, 1 -> new RandomFaults();
       case 2 -> new FaultsDuringOperations();
       case 3 -> new SuccessiveLeaderFailures();
       case 4 -> new Reconfigurations();
       case 5 ->
-          random.nextBoolean() ? new OperatorDecides(random.nextBoolean()) : new KeysWritten();
+          random.nextBoolean()
+              ? new OperatorDecides(random.nextBoolean(), excuses)
+              : new KeysWritten(excuses);
       case 6, 7 -> new DisturbedAgents(new SuspectedLeader(false));
       case 8, 9, 10, 11 -> new SuspectedLeader(true);
       case 12 -> new RestartedVoter();

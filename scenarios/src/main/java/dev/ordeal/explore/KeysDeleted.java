@@ -9,10 +9,10 @@ import java.util.SequencedMap;
 
 /**
  * Deletes keys of a running cluster. If nothing else fails, the leader stays and writes them again.
- * If it fails before, the other members cannot know the synchronous standbys and the timeline
- * history.
+ *
+ * @param excusesLoss whether writes may be lost if something else fails
  */
-final class KeysDeleted implements ScheduleKind {
+record KeysDeleted(boolean excusesLoss) implements ScheduleKind {
   private static final String DELETE = "delete-keys";
   private static final String WAIT = "wait";
 
@@ -51,7 +51,7 @@ final class KeysDeleted implements ScheduleKind {
   /** A leader accepts writes until it notices that its key was deleted. */
   @Override
   public List<String> excludedPromises(List<DraftStep> steps) {
-    return nothingElseFails(steps)
+    return nothingElseFails(steps) || !excusesLoss
         ? List.of(ScheduleGenerator.MISROUTED)
         : List.of(
             ScheduleGenerator.MISROUTED,

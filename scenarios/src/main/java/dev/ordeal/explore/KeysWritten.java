@@ -14,8 +14,11 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Keys are written from outside, around a failure of the leader or another fault: an invalid value,
  * a request that is not due, or the member key of another product.
+ *
+ * @param excusesAgents whether an operator deletes an invalid key in the end, and writes may be
+ *     lost
  */
-final class KeysWritten implements ScheduleKind {
+record KeysWritten(boolean excusesAgents) implements ScheduleKind {
   private static final String WRITE = "write-key";
   private static final List<String> BLOCKING = List.of("status", "failsafe", "history", "sync");
   private static final List<String> OTHERS =
@@ -56,15 +59,17 @@ final class KeysWritten implements ScheduleKind {
     }
     steps.add(randomSteps.between(0, 1), DraftStep.once(randomSteps.soon(), WRITE, write));
     steps.add(randomSteps.finalWait());
-    blocking.ifPresent(key -> {
-      // Without a leader that overwrites it, such a key prevents elections until it is deleted.
-      steps.add(DraftStep.once(Duration.ZERO, "heal", "everything").asEssential());
-      steps.add(DraftStep.once(Duration.ofSeconds(15), "delete-keys", key).asEssential());
-    });
+    blocking
+        .filter(_ -> excusesAgents)
+        .ifPresent(key -> {
+          // Without a leader that overwrites it, such a key prevents elections until it is deleted.
+          steps.add(DraftStep.once(Duration.ZERO, "heal", "everything").asEssential());
+          steps.add(DraftStep.once(Duration.ofSeconds(15), "delete-keys", key).asEssential());
+        });
     return steps;
   }
 
-  private static Object invalid(String key, RandomSteps randomSteps) {
+  static Object invalid(String key, RandomSteps randomSteps) {
     return group("key", key, "value", randomSteps.pick("{", "[[1", "not valid"));
   }
 
@@ -105,6 +110,12 @@ final class KeysWritten implements ScheduleKind {
     return group("key", "members/" + name, "value", JsonMapper.shared().writeValueAsString(member));
   }
 
+  static boolean writesMember(DraftStep step) {
+    return step.verb().equals(WRITE)
+        && step.meaning() instanceof Map<?, ?> write
+        && String.valueOf(write.get("key")).startsWith("members/");
+  }
+
   private static String node(RandomSteps randomSteps) {
     return randomSteps.pick(randomSteps.plan().nodes()).value();
   }
@@ -112,6 +123,9 @@ final class KeysWritten implements ScheduleKind {
   /** See {@link KeysDeleted}. A member of another product also raises {@code ttl}. */
   @Override
   public List<String> excludedPromises(List<DraftStep> steps) {
+    if (!excusesAgents && steps.stream().noneMatch(KeysWritten::writesMember)) {
+      return List.of();
+    }
     boolean deletes = steps.stream().anyMatch(step -> step.meaning().equals("sync"));
     return deletes
         ? ScheduleGenerator.ABOUT_LOST_WRITES

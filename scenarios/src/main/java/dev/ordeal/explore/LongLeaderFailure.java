@@ -16,8 +16,9 @@ import java.util.SequencedMap;
  * time, so that another node must take over.
  *
  * @param plan the environment of the schedule
+ * @param excusesNewLeader whether a leader need not be replaced before it has a synchronous standby
  */
-record LongLeaderFailure(EnvironmentPlan plan) implements ScheduleKind {
+record LongLeaderFailure(EnvironmentPlan plan, boolean excusesNewLeader) implements ScheduleKind {
   private static final Duration DOWNTIME = Duration.ofSeconds(60);
   private static final String LONGEST_OUTAGE = "30s";
 
@@ -51,7 +52,7 @@ record LongLeaderFailure(EnvironmentPlan plan) implements ScheduleKind {
   @Override
   public SequencedMap<String, Object> promises(List<DraftStep> steps) {
     SequencedMap<String, Object> bound = group("at-most", LONGEST_OUTAGE);
-    if (plan.replication().mode() != Replication.Mode.ASYNCHRONOUS) {
+    if (excusesNewLeader && plan.replication().mode() != Replication.Mode.ASYNCHRONOUS) {
       bound.put("after-leading", Quantity.text(untilSynchronous()));
     }
     return group("writes-out", bound);

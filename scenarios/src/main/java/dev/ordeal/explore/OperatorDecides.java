@@ -12,8 +12,9 @@ import java.util.Optional;
  * writes, but in the end all nodes follow one leader.
  *
  * @param maintenance whether the cluster is in maintenance mode until the end
+ * @param excusesAgents whether promises are left out even if no step forces a promotion
  */
-record OperatorDecides(boolean maintenance) implements ScheduleKind {
+record OperatorDecides(boolean maintenance, boolean excusesAgents) implements ScheduleKind {
   private static final int MOST_OPERATIONS = 3;
 
   @Override
@@ -56,6 +57,11 @@ record OperatorDecides(boolean maintenance) implements ScheduleKind {
   /** In maintenance mode a leader continues without the store, and so without the key. */
   @Override
   public List<String> excludedPromises(List<DraftStep> steps) {
+    if (!excusesAgents
+        && steps.stream()
+            .noneMatch(step -> List.of("failover", "promote-server").contains(step.verb()))) {
+      return List.of(ScheduleGenerator.MISROUTED, ScheduleGenerator.SESSIONS_CLOSED);
+    }
     List<String> excluded = new ArrayList<>(ScheduleGenerator.ABOUT_LOST_WRITES);
     if (maintenance) {
       excluded.addAll(

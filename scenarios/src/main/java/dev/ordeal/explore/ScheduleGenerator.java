@@ -2,6 +2,7 @@ package dev.ordeal.explore;
 
 import static dev.ordeal.explore.RandomSteps.group;
 
+import dev.ordeal.checks.LeaderWhenPossible;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.promises.Capability;
@@ -43,6 +44,7 @@ final class ScheduleGenerator {
   static final String LOST = "acknowledged-writes-lost";
   static final String LINEARIZABLE = "registers-linearizable";
   static final String TIMELINES_LOST = "timelines-lost";
+  static final String ARCHIVE_COMPLETE = "archive-complete";
   static final List<String> ABOUT_LOST_WRITES = List.of(LOST, LINEARIZABLE, TIMELINES_LOST);
 
   private final List<DraftEnvironment> environments;
@@ -88,12 +90,22 @@ final class ScheduleGenerator {
     if (version > 1) {
       DraftEnvironment varied =
           EnvironmentVariations.of(environment, RandomSteps.of(random, plan, version));
+      if (version > 3) {
+        varied = EligibilityVariations.of(varied, RandomSteps.of(random, plan, version));
+      }
       environment = kind.environment(environment, varied);
       plan = environment.plan();
     }
     RandomSteps randomSteps = RandomSteps.of(random, plan, version);
     List<DraftStep> steps = kind.steps(randomSteps);
     SequencedMap<String, Object> promises = promises(plan);
+    if (version > 3) {
+      promises.put(
+          LeaderWhenPossible.PROMISE, group("within", Quantity.text(Vacancies.bound(plan, steps))));
+      if (plan.hasArchive()) {
+        promises.put(ARCHIVE_COMPLETE, group());
+      }
+    }
     kind.excludedPromises(steps).forEach(promises::remove);
     if (steps.stream().anyMatch(FaultKind::revokesLease)) {
       promises.remove(MISROUTED);
@@ -122,23 +134,26 @@ final class ScheduleGenerator {
     boolean leasesOutlastElections = plan.agent().timeToLive().compareTo(elections) > 0;
     return switch (random.nextInt(KIND_CASES)) {
       case 0 -> leasesOutlastElections ? new StoreMemberFaults(version > 1) : new RandomFaults();
-      case 1 -> new LongLeaderFailure(plan);
+      case 1 -> new LongLeaderFailure(plan, excuses());
       case 2 -> new SuccessiveLeaderFailures();
       case 3 -> plan.offers(Capability.FAILSAFE_MODE) ? new StoreOutage() : new RandomFaults();
       case 4, 5 -> new FaultsDuringOperations();
-      case 6 -> random.nextBoolean() ? new ManualPromotions() : new KeysDeleted();
+      case 6 -> random.nextBoolean() ? new ManualPromotions() : new KeysDeleted(excuses());
       default -> new RandomFaults();
     };
   }
 
   private ScheduleKind chooseLaterKind(RandomGenerator random, EnvironmentPlan plan) {
+    if (version > 3 && random.nextBoolean()) {
+      return CalmSchedules.kind(random, plan);
+    }
     if (version > 2
         && plan.offers(Capability.SYNCHRONOUS_MODE)
         && random.nextInt(BUSY_CHECKPOINTER_ONE_IN) == 0) {
       return new BusyCheckpointer();
     }
     if (plan.offers(Capability.FAST_FAILOVER)) {
-      return FastFailoverSchedules.kind(random);
+      return FastFailoverSchedules.kind(random, excuses());
     }
     return switch (random.nextInt(LATER_KIND_CASES)) {
       case 0, 1 -> new ReplayLag();
@@ -149,14 +164,21 @@ final class ScheduleGenerator {
           new DisturbedAgents(
               random.nextBoolean() ? new FaultsDuringOperations() : new SuccessiveLeaderFailures());
       case 6, 7 -> new Reconfigurations();
-      case 8 -> new OperatorDecides(random.nextBoolean());
+      case 8 -> new OperatorDecides(random.nextBoolean(), excuses());
       case 9 -> new DemotedCluster(random.nextBoolean());
       case 10 -> new SlowLeader();
-      case 11, 12, 13 -> new KeysWritten();
+      case 11, 12, 13 -> new KeysWritten(excuses());
       case 14 ->
-          random.nextInt(5) == 0 ? new NodeWiped() : new StoreRestored(random.nextInt(3) == 0);
+          random.nextInt(5) == 0
+              ? new NodeWiped()
+              : new StoreRestored(random.nextInt(3) == 0, excuses());
       default -> chooseKind(random, plan);
     };
+  }
+
+  /** Versions before 4 leave out promises that an agent without a durable memory cannot keep. */
+  private boolean excuses() {
+    return version < 4;
   }
 
   private static boolean isOn(EnvironmentPlan plan, String setting) {

@@ -12,8 +12,9 @@ import java.util.Optional;
  * after an outage in which the leader has stepped down.
  *
  * @param empty whether it has lost all keys
+ * @param excusesAgents whether writes may be lost, and a snapshot may give two primaries
  */
-record StoreRestored(boolean empty) implements ScheduleKind {
+record StoreRestored(boolean empty, boolean excusesAgents) implements ScheduleKind {
   private static final String SNAPSHOT = "store-snapshot";
 
   @Override
@@ -40,9 +41,12 @@ record StoreRestored(boolean empty) implements ScheduleKind {
     return steps;
   }
 
-  /** The keys no longer tell who leads, nor which members have every acknowledged write. */
+  /** The keys no longer tell who leads. */
   @Override
   public List<String> excludedPromises(List<DraftStep> steps) {
+    if (!excusesAgents) {
+      return List.of(ScheduleGenerator.MISROUTED);
+    }
     List<String> excluded = new ArrayList<>(ScheduleGenerator.ABOUT_LOST_WRITES);
     excluded.add(ScheduleGenerator.MISROUTED);
     if (!empty) {

@@ -12,6 +12,7 @@ import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Shapes;
 import dev.ordeal.yaml.Values;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,16 @@ final class ActionSyntax {
       Field.required("on", TargetSyntax.TARGET, "The nodes, one after the other.");
   private static final Field<AgentPlan.Kind> AGENT =
       Field.required("by", Scalars.oneOf("an agent", AgentPlan.Kind.OWN), "The new agent.");
+  private static final Shape<StepAction.Switchover> SWITCHOVER =
+      Form.of("`switchover`", OPTIONAL_TO)
+          .partly()
+          .map(values -> new StepAction.Switchover(values.get(OPTIONAL_TO)));
+  private static final Field<Duration> IN =
+      Field.required("in", Scalars.DURATION, "The time until it is due.");
+  private static final Field<StepAction.Switchover> LATER_SWITCHOVER =
+      Field.required("switchover", SWITCHOVER, "The switchover.");
+  private static final Field<Target> LATER_RESTART =
+      Field.required("restart-server", TargetSyntax.TARGET, "The nodes to restart.");
   private static final Field<Sensor> SENSOR =
       Field.required("sensor", Scalars.oneOf("a sensor", Sensor.class), "The sensor.");
   private static final Field<String> SENSOR_TARGET =
@@ -51,12 +62,7 @@ final class ActionSyntax {
 
   private static final List<Field<StepAction>> OTHERS =
       List.of(
-          verb(
-              "switchover",
-              Form.of("`switchover`", OPTIONAL_TO)
-                  .partly()
-                  .map(values -> new StepAction.Switchover(values.get(OPTIONAL_TO))),
-              "Performs a switchover from the leader to a replica."),
+          verb("switchover", SWITCHOVER, "Performs a switchover from the leader to a replica."),
           verb(
               "failover",
               Form.of("`failover`", TO)
@@ -72,6 +78,10 @@ final class ActionSyntax {
               "restart-server",
               TargetSyntax.TARGET.map(StepAction.RestartServer::new),
               "Restarts PostgreSQL through the agent, as `patronictl restart`."),
+          verb(
+              "schedule",
+              schedule(),
+              "Schedules a switchover or a restart, as `patronictl` does with `--scheduled`."),
           verb(
               "reinitialize",
               TargetSyntax.TARGET.map(StepAction.Reinitialize::new),
@@ -124,6 +134,20 @@ final class ActionSyntax {
   private static Field<StepAction> verb(
       String name, Shape<? extends StepAction> shape, String about) {
     return Field.optional(name, shape.map(action -> action), about);
+  }
+
+  private static Shape<StepAction> schedule() {
+    return Shapes.either(
+        node ->
+            node instanceof LocatedNode.Mapping keys
+                && keys.entry(LATER_RESTART.name()).isPresent(),
+        Form.of("`schedule`", LATER_RESTART, IN)
+            .map(values ->
+                new StepAction.Schedule(
+                    new StepAction.RestartServer(values.need(LATER_RESTART)), values.need(IN))),
+        Form.of("`schedule`", LATER_SWITCHOVER, IN)
+            .map(
+                values -> new StepAction.Schedule(values.need(LATER_SWITCHOVER), values.need(IN))));
   }
 
   private static Shape<StepAction> heal(End by) {

@@ -125,6 +125,11 @@ final class FaultSyntax {
           Scalars.milliseconds("the archive", Duration.ofMillis(1), Duration.ofHours(1)),
           "The added time for each file.");
 
+  private static final Field<DisturbCalls.Calls> ONLY =
+      Field.optional(
+          "only",
+          Scalars.oneOf("calls", DisturbCalls.Calls.class),
+          "Refuses these calls to the server, and disturbs no others.");
   private static final Field<Double> SHARE =
       Field.required(
           "share",
@@ -260,7 +265,11 @@ final class FaultSyntax {
       case SLOW_ARCHIVE ->
           onNodes(type, (node, values) -> new SlowArchive(node, values.need(DELAY)), DELAY);
       case DISTURB_CALLS ->
-          onNodes(type, (node, values) -> new DisturbCalls(node, values.need(SHARE)), SHARE);
+          onNodes(
+              type,
+              (node, values) -> new DisturbCalls(node, values.need(SHARE), values.get(ONLY)),
+              SHARE,
+              ONLY);
       case WRITE_KEY ->
           Form.of("`" + type.yamlName() + "`", KEY, VALUE)
               .partly()

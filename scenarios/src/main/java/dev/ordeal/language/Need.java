@@ -128,6 +128,7 @@ public record Need(Position place, String word, Capability capability, String no
       case StepAction.Failover _,
           StepAction.Reconfigure _,
           StepAction.RestartServer _,
+          StepAction.Schedule _,
           StepAction.Reinitialize _,
           StepAction.Maintenance _ ->
           Capability.REST_API;

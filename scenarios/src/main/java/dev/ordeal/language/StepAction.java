@@ -101,6 +101,10 @@ public sealed interface StepAction {
   /** Replaces the agent of the target by another one. */
   record ReplaceAgent(Target target, AgentPlan.Kind by) implements Request {}
 
+  /** Asks the agents to perform a switchover or a restart when {@code in} has passed. */
+  @Internal
+  record Schedule(Request request, Duration in) implements Request {}
+
   record Maintenance(boolean on) implements Request {}
 
   /**

@@ -136,6 +136,7 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
       case StepAction.Switchover _,
           StepAction.Failover _,
           StepAction.RestartServer _,
+          StepAction.Schedule _,
           StepAction.Reinitialize _,
           StepAction.RunCommand _,
           StepAction.Reconfigure _ ->

@@ -19,6 +19,7 @@ final class Targets {
       case StepAction.RestartServer each -> List.of(each.target());
       case StepAction.Reinitialize each -> List.of(each.target());
       case StepAction.ReplaceAgent each -> List.of(each.target());
+      case StepAction.Schedule each -> of(each.request());
       case StepAction.Switchover each -> each.to().map(List::of).orElse(List.of());
       case StepAction.Expect expect ->
           expect.expectation() instanceof StepAction.Expectation.LeaderIs leader

@@ -36,6 +36,6 @@ class GeneratorVersionTest {
     Called replay = Called.with("replay", "1", "--generator", "9");
 
     assertThat(replay.exitCode()).isEqualTo(2);
-    assertThat(replay.error()).isEqualTo("--generator: there is no version 9; use 1 to 3\n");
+    assertThat(replay.error()).isEqualTo("--generator: there is no version 9; use 1 to 4\n");
   }
 }

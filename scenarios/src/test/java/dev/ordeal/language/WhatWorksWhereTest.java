@@ -13,6 +13,7 @@ import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -46,6 +47,10 @@ class WhatWorksWhereTest {
     all.put("failover", List.of(Need.of(new StepAction.Failover(LEADER))));
     all.put("reconfigure", List.of(Need.of(new StepAction.Reconfigure(new TreeMap<>()))));
     all.put("restart-server", List.of(Need.of(new StepAction.RestartServer(LEADER))));
+    all.put(
+        "schedule",
+        List.of(
+            Need.of(new StepAction.Schedule(new StepAction.RestartServer(LEADER), Duration.ZERO))));
     all.put("reinitialize", List.of(Need.of(new StepAction.Reinitialize(LEADER))));
     all.put("maintenance", List.of(Need.of(new StepAction.Maintenance(true))));
     all.put(

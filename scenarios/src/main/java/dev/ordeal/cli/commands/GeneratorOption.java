@@ -19,11 +19,11 @@ final class GeneratorOption {
   Optional<Integer> read(List<String> errors) {
     Optional<Integer> known =
         version.filter(number ->
-            number >= Exploration.FIRST_GENERATOR && number <= Exploration.LATEST_GENERATOR);
+            number >= Exploration.FIRST_GENERATOR && number <= Exploration.HIGHEST_GENERATOR);
     if (version.isPresent() && known.isEmpty()) {
       errors.add(
           "--generator: there is no version %d; use 1 to %d"
-              .formatted(version.get(), Exploration.LATEST_GENERATOR));
+              .formatted(version.get(), Exploration.HIGHEST_GENERATOR));
     }
     return known;
   }

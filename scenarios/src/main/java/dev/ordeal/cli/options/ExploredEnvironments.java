@@ -37,7 +37,9 @@ public final class ExploredEnvironments {
   }
 
   public void checkGenerator(int version, List<String> errors) {
-    if (errors.isEmpty() && version > latestGenerator()) {
+    if (errors.isEmpty()
+        && version > Exploration.FIRST_GENERATOR
+        && latestGenerator() == Exploration.FIRST_GENERATOR) {
       errors.add(
           "--generator: version " + version + " needs built-in environments; use --generator 1");
     }

@@ -312,7 +312,7 @@ public final class ContainerEnvironment
       case Inspection.ProxyProcesses _ ->
           plan.proxyNames()
               .forEach(proxy -> ProcessAudit.run(containers().member(proxy), recorder));
-      case Inspection.ProxyCounters _, Inspection.Integrity _ ->
+      case Inspection.ProxyCounters _, Inspection.Integrity _, Inspection.Election _ ->
           super.inspect(inspection, recorder);
     }
   }

@@ -16,6 +16,7 @@ import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.InjectedFault;
 import dev.ordeal.environment.running.NoFaultTarget;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.simulation.ports.DisturbedCalls;
 import dev.ordeal.simulation.postgres.ArchiveAccess;
 import dev.ordeal.simulation.postgres.DataDisk;
 import dev.ordeal.simulation.postgres.SimulatedServer;
@@ -138,7 +139,8 @@ final class SettingFaults {
   }
 
   static AppliedFault disturbCalls(SimulatedCluster cluster, DisturbCalls fault) {
-    Runnable end = cluster.node(fault.node()).calls().disturb(fault.share());
+    DisturbedCalls calls = cluster.node(fault.node()).calls();
+    Runnable end = fault.only().isPresent() ? calls.refuse(fault) : calls.disturb(fault.share());
     return InjectedFault.lasting(
         cluster.world(),
         fault,

@@ -19,6 +19,7 @@ import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.environment.steady.ObservedStart;
 import dev.ordeal.environment.steady.SteadyStart;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.IntegrityChecked.Subject;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.names.Lsn;
@@ -65,6 +66,7 @@ public final class SimulatedEnvironment implements Environment {
       new SimulatedOperations(this::running, limit -> probes.cluster(limit).leader());
   private Optional<SimulatedCluster> cluster = Optional.empty();
   private Optional<ObservedStart.Result> firstState = Optional.empty();
+  private Optional<ElectionSampler> election = Optional.empty();
   private boolean closed;
 
   /**
@@ -118,6 +120,7 @@ public final class SimulatedEnvironment implements Environment {
             decorator,
             delays.microseconds());
     cluster = Optional.of(started);
+    election = Optional.of(new ElectionSampler(started));
     started.start();
     if (ObservedStart.isNeeded(plan)) {
       Duration checkTime = ObservedStart.routeCheckTime(plan);
@@ -181,6 +184,8 @@ public final class SimulatedEnvironment implements Environment {
   public void inspect(Inspection inspection, Recorder recorder) {
     if (inspection.equals(new Inspection.Integrity(Subject.ARCHIVE))) {
       new SimulatedArchiveAudit(running(), recorder).run(probes.cluster(CALL_LIMIT).leader());
+    } else if (inspection instanceof Inspection.Election) {
+      recorder.record(new Event.ElectionSample(recorder.nowNs(), election.orElseThrow().sample()));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.environment.fault;
 
+import dev.ordeal.names.Internal;
 import java.util.List;
 
 /**
@@ -28,6 +29,8 @@ public record DeleteKeys(Keys keys) implements Fault.OnKeys {
     INITIALIZE("initialize"),
     FAILOVER("failover"),
     HISTORY("history"),
+    @Internal
+    TIMELINE("timeline"),
     STATUS("status"),
     SYNC("sync"),
     FAILSAFE("failsafe");

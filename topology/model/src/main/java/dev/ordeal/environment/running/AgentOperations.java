@@ -2,6 +2,7 @@ package dev.ordeal.environment.running;
 
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,16 +39,31 @@ public abstract class AgentOperations implements Operations {
 
   @Override
   public final Answer perform(Operation operation, Duration limit) {
+    return perform(operation, Optional.empty(), limit);
+  }
+
+  /**
+   * @param time when a switchover or restart is due; empty for now
+   */
+  private Answer perform(Operation operation, Optional<String> time, Duration limit) {
     return switch (operation) {
+      case Operation.Scheduled(Operation later, Instant at) ->
+          perform(later, Optional.of(at.toString()), limit);
       case Operation.Switchover(NodeName from, Optional<NodeName> to) -> {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("leader", agentName(from));
         to.ifPresent(candidate -> body.put("candidate", agentName(candidate)));
+        time.ifPresent(at -> body.put("scheduled_at", at));
         yield post(from, "/switchover", body, limit);
       }
       case Operation.Failover(NodeName to) ->
           post(to, "/failover", Map.of("candidate", agentName(to)), limit);
-      case Operation.RestartServer(NodeName node) -> post(node, "/restart", Map.of(), limit);
+      case Operation.RestartServer(NodeName node) ->
+          post(
+              node,
+              "/restart",
+              time.map(at -> Map.<String, Object>of("schedule", at)).orElse(Map.of()),
+              limit);
       case Operation.Reinitialize(NodeName node) ->
           post(node, "/reinitialize", Map.of("force", true), limit);
       case Operation.Reconfigure(var configuration) -> reconfigure(configuration, limit);

@@ -21,4 +21,8 @@ public sealed interface Inspection {
   /** Reads all stored data of a settled cluster. */
   @Internal
   record Integrity(Event.IntegrityChecked.Subject subject) implements Inspection {}
+
+  /** Reads once what decides whether a leader could be elected. */
+  @Internal
+  record Election() implements Inspection {}
 }

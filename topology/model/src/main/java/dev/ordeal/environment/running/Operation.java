@@ -1,7 +1,9 @@
 package dev.ordeal.environment.running;
 
 import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,6 +46,15 @@ public sealed interface Operation {
     @Override
     public String yamlName() {
       return "restart-server";
+    }
+  }
+
+  /** A {@link Switchover} or {@link RestartServer} that the agents perform at a later time. */
+  @Internal
+  record Scheduled(Operation operation, Instant at) implements Operation {
+    @Override
+    public String yamlName() {
+      return "schedule";
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.simulation.agent;
 
+import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.postgres.PostgresServer;
 import dev.ordeal.agent.postgres.configuration.ConfigurationWriter;
@@ -12,6 +13,7 @@ import dev.ordeal.agent.postgres.control.UpstreamQueries;
 import dev.ordeal.agent.postgres.process.ServerProcess;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.WalFolder;
+import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.simulation.delays.DelaySampler;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.network.Network;
@@ -71,7 +73,7 @@ public record SimulatedPostgres(
     var postmaster = new SimulatedProcess(world, process, server, delays);
     var ports =
         new ServerComponents.Ports(
-            calls.on(ServerProcess.class, postmaster),
+            calls.on(ServerProcess.class, withRefusedStarts(postmaster, calls)),
             calls.on(
                 DataFiles.class,
                 new SimulatedDataFiles(
@@ -119,6 +121,20 @@ public record SimulatedPostgres(
             return invocation.proceed();
           });
     }
+    delayed.put(
+        "beforePromotion",
+        (_, invocation) -> {
+          if (calls.isRefused(DisturbCalls.Calls.PROMOTIONS)) {
+            throw new PortFailure.Refused("pre_promote failed with exit code 1");
+          }
+          return invocation.proceed();
+        });
     return InterceptedPort.on(Postgres.class, postgres, delayed);
+  }
+
+  private static ServerProcess withRefusedStarts(ServerProcess postmaster, DisturbedCalls calls) {
+    InterceptedPort.Interceptor start =
+        (_, invocation) -> calls.isRefused(DisturbCalls.Calls.STARTS) ? null : invocation.proceed();
+    return InterceptedPort.on(ServerProcess.class, postmaster, Map.of("start", start));
   }
 }

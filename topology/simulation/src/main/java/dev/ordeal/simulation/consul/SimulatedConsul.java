@@ -86,6 +86,14 @@ public final class SimulatedConsul extends RaftCluster<ConsulCommand, ConsulServ
   }
 
   @Override
+  public Optional<String> valueAtLeader(String key) {
+    return leaders().stream()
+        .findFirst()
+        .flatMap(leader -> Optional.ofNullable(leader.state().list(key(key)).entries().get("")))
+        .map(ConsulApi.Entry::value);
+  }
+
+  @Override
   public int deleteBelow(String prefix) {
     List<ConsulServer> leaders = leaders();
     if (leaders.isEmpty()) {

@@ -18,6 +18,7 @@ import dev.ordeal.simulation.store.StoreInspection;
 import dev.ordeal.world.SimulatedWorld;
 import io.etcd.jetcd.Client;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -70,6 +71,14 @@ public final class SimulatedEtcd extends RaftCluster<EntryCommand, EtcdServer> {
       }
     }
     return OptionalLong.empty();
+  }
+
+  @Override
+  public Optional<String> valueAtLeader(String key) {
+    return leaders().stream()
+        .findFirst()
+        .flatMap(leader -> Optional.ofNullable(leader.keys().below(key).entries().get("")))
+        .map(EtcdMemberApi.Entry::value);
   }
 
   @Override

@@ -31,6 +31,15 @@ public final class LinkState {
     return local;
   }
 
+  /** Whether no request over it gets an answer. */
+  public boolean isCut() {
+    return refuses() || holds(true) || holds(false);
+  }
+
+  public boolean hasFault() {
+    return isCut() || latencyNanos > 0 || jitterNanos > 0 || bytesPerSecond > 0 || sliceBytes > 0;
+  }
+
   boolean refuses() {
     return refusals > 0;
   }

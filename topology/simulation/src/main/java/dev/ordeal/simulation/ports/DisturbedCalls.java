@@ -1,12 +1,14 @@
 package dev.ordeal.simulation.ports;
 
 import dev.ordeal.agent.cycle.Watchdog;
+import dev.ordeal.environment.fault.DisturbCalls;
 import dev.ordeal.world.SimulatedWorld;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ public final class DisturbedCalls {
   private final RandomGenerator random;
   private final RandomGenerator devices;
   private final List<InForce> faults = new ArrayList<>();
+  private final List<DisturbCalls> refusals = new ArrayList<>();
 
   private final class InForce {
     private final Map<String, Boolean> picked = new HashMap<>();
@@ -56,6 +59,23 @@ public final class DisturbedCalls {
     var fault = new InForce(share);
     faults.add(fault);
     return () -> faults.remove(fault);
+  }
+
+  /** Begins a fault that refuses only one kind of call, and returns the action that ends it. */
+  public Runnable refuse(DisturbCalls fault) {
+    refusals.add(fault);
+    return () -> refusals.remove(fault);
+  }
+
+  /** Decides on one call of that kind. */
+  public boolean isRefused(DisturbCalls.Calls kind) {
+    return refusals.stream()
+        .anyMatch(
+            fault -> fault.only().equals(Optional.of(kind)) && random.nextDouble() < fault.share());
+  }
+
+  public boolean areDisturbed() {
+    return !faults.isEmpty() || !refusals.isEmpty();
   }
 
   /** The port with the disturbances that {@link PortDisturbances} lists for it. */

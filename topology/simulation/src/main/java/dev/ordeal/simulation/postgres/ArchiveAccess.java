@@ -34,6 +34,10 @@ public final class ArchiveAccess {
     latencyNanos = latency.toNanos();
   }
 
+  boolean hasFault() {
+    return state != State.WORKING || latencyNanos > 0;
+  }
+
   public State state() {
     return state;
   }

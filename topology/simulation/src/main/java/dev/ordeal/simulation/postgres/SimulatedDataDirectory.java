@@ -6,6 +6,8 @@ import dev.ordeal.environment.WalChain;
 import dev.ordeal.names.Lsn;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The persistent state of a server: the flushed WAL, the control file, the timeline history, slots
@@ -250,6 +252,30 @@ public final class SimulatedDataDirectory {
   /** The position at which a base backup of this server would begin. */
   public long flushedTo() {
     return flushed;
+  }
+
+  /** The timeline of the last flushed record. */
+  public int flushedTimeline() {
+    int count = wal.indexOf(flushed);
+    return count == 0 ? timelines.current() : wal.at(count - 1).timeline();
+  }
+
+  /** Whether it has flushed WAL that is not in the history of the timeline of {@code other}. */
+  public boolean hasDivergedFrom(SimulatedDataDirectory other) {
+    int count = Math.min(wal.indexOf(flushed), other.wal.indexOf(other.flushed));
+    return !other.timelines.include(flushedTimeline(), flushed, Long.MAX_VALUE)
+        || (count > 0 && !wal.at(count - 1).equals(other.wal.at(count - 1)));
+  }
+
+  /** The highest number of each writer in the flushed WAL, replayed or not. */
+  public SortedMap<String, Long> lastRows() {
+    SortedMap<String, Long> rows = new TreeMap<>();
+    for (WalRecord record : wal.part(0, wal.indexOf(flushed))) {
+      if (record.change() instanceof WalChange.Append(String writer, long number)) {
+        rows.merge(writer, number, Math::max);
+      }
+    }
+    return rows;
   }
 
   /** A base backup has no WAL from before {@code start}, where its source began a segment. */

@@ -306,6 +306,16 @@ public final class SimulatedServer {
     return now != null && now.phase().acceptsConnections();
   }
 
+  /** Whether one of its processes is frozen, or a fault of its disk or archive is in force. */
+  public boolean hasFault() {
+    return (isAlive() && !acceptsLogins())
+        || isReplayFrozen()
+        || isCheckpointerFrozen()
+        || disk.isFilled()
+        || disk.slowerFsyncNanos() > 0
+        || archive.hasFault();
+  }
+
   /** Whether it accepts writes. */
   public boolean isPrimary() {
     Instance now = instance;

@@ -8,6 +8,7 @@ import dev.ordeal.simulation.network.OsProcess;
 import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.world.TaskGroup;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
@@ -54,6 +55,9 @@ public interface SimulatedStore {
    * @return the number of these keys; 0 if the store has no leader
    */
   int deleteBelow(String prefix);
+
+  /** The value that the leader of the store has applied; empty without that key or a leader. */
+  Optional<String> valueAtLeader(String key);
 
   /** Whether a running member acts as the leader. */
   boolean hasLeader();

@@ -94,6 +94,14 @@ public final class SimulatedZooKeeper extends RaftCluster<LoggedTransaction, Zoo
 
   /** A prefix that ends in a slash takes the parent node along, as {@code patronictl remove}. */
   @Override
+  public Optional<String> valueAtLeader(String key) {
+    return leaders().stream()
+        .findFirst()
+        .flatMap(leader -> leader.tree().at(key))
+        .map(at -> at.node().data());
+  }
+
+  @Override
   public int deleteBelow(String prefix) {
     for (ZooKeeperServer server : leaders()) {
       if (server.serving().isPresent()) {

@@ -1,0 +1,29 @@
+package dev.ordeal.explore;
+
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.promises.Capability;
+import java.util.random.RandomGenerator;
+
+/** The kinds that version 4 of the generator added. Most end with a long calm under faults. */
+final class CalmSchedules {
+  private static final int KIND_CASES = 20;
+
+  private CalmSchedules() {}
+
+  static ScheduleKind kind(RandomGenerator random, EnvironmentPlan plan) {
+    boolean isSynchronous = plan.offers(Capability.SYNCHRONOUS_MODE);
+    return switch (random.nextInt(KIND_CASES)) {
+      case 0, 1 -> new LastingFaults(new RandomFaults());
+      case 2 ->
+          new LastingFaults(
+              random.nextBoolean() ? new FaultsDuringOperations() : new SuccessiveLeaderFailures());
+      case 3, 4 -> new ScheduledOperations();
+      case 5, 6, 7 -> new MaintenanceInPartitions();
+      case 8, 9 -> new AbandonedPromotions();
+      case 10, 11, 12 -> new KeysLostWithoutPrimary();
+      case 13, 14 ->
+          isSynchronous ? new ForeignConfirmations() : new LaggingCandidate(random.nextBoolean());
+      default -> new LeaderStaysAway();
+    };
+  }
+}

@@ -1,0 +1,18 @@
+package dev.ordeal.explore;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** About half of the faults of another kind are not healed before a long calm has passed. */
+record LastingFaults(ScheduleKind other) implements ScheduleKind {
+  @Override
+  public List<DraftStep> steps(RandomSteps randomSteps) {
+    List<DraftStep> steps = new ArrayList<>();
+    for (DraftStep step : other.steps(randomSteps)) {
+      boolean stays = !step.verb().equals(DraftStep.AWAIT) && randomSteps.random().nextBoolean();
+      steps.add(stays ? step.untilTheEnd() : step);
+    }
+    steps.set(steps.size() - 1, Vacancies.calm(randomSteps));
+    return steps;
+  }
+}
