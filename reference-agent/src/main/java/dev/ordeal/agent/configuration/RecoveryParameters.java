@@ -3,6 +3,7 @@ package dev.ordeal.agent.configuration;
 import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -106,18 +107,20 @@ public final class RecoveryParameters {
   /**
    * The text of {@code postgresql.auto.conf} without the parameters that would override the
    * agent's.
+   *
+   * @param others that the agent sets besides those for recovery, in lower case
    */
-  public static String dropFrom(String autoConfiguration) {
+  public static String dropFrom(String autoConfiguration, Set<String> others) {
     return autoConfiguration
         .lines()
-        .filter(line -> !isRecovery(line))
+        .filter(line -> !setsAny(line, NAMES) && !setsAny(line, others))
         .map(line -> line + "\n")
         .collect(Collectors.joining());
   }
 
-  private static boolean isRecovery(String line) {
+  private static boolean setsAny(String line, Collection<String> names) {
     Matcher name = NAME.matcher(line);
-    return name.matches() && NAMES.contains(name.group(1).toLowerCase(Locale.ROOT));
+    return name.matches() && names.contains(name.group(1).toLowerCase(Locale.ROOT));
   }
 
   private static SequencedMap<String, String> connectionOptions(

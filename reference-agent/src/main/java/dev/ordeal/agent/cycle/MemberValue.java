@@ -36,6 +36,7 @@ final class MemberValue {
     value.put("role", role.text());
     value.put("version", MemberIdentity.CONTRACT_VERSION);
     value.put("agent", MemberIdentity.AGENT);
+    value.put(Member.MARKS_NAME, true);
     Map<String, Object> tags = SynchronousStandbyExit.tags(seen);
     if (!tags.isEmpty()) {
       value.put("tags", tags);

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StandbyName;
 import dev.ordeal.agent.policy.replication.SlotNames;
 import dev.ordeal.names.Lsn;
 import java.util.Map;
@@ -35,7 +36,8 @@ final class SlotPositions {
       seen.server()
           .replication()
           .standbys()
-          .forEach(standby -> positions.put(SlotNames.of(standby.name()), standby.flushed()));
+          .forEach(standby ->
+              positions.put(SlotNames.of(StandbyName.unmarked(standby.name())), standby.flushed()));
     }
     return positions;
   }

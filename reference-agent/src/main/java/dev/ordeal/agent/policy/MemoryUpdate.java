@@ -10,18 +10,22 @@ import dev.ordeal.agent.policy.model.BallotMemory;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LastStoreRead;
 import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.RemainingLease;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
 import dev.ordeal.agent.policy.rules.LeaderToBePromoted;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.world.Moment;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Computes the agent's next memory from the last observation. Pure. */
 public final class MemoryUpdate {
@@ -93,7 +97,17 @@ public final class MemoryUpdate {
         seen.memory()
             .synchronous()
             .pending(seen.server())
-            .filter(_ -> seen.settings().isSynchronous() || seen.server().isPrimary()));
+            .filter(_ -> seen.settings().isSynchronous() || seen.server().isPrimary()),
+        marking(seen));
+  }
+
+  private static List<String> marking(Observation seen) {
+    StoreView store = seen.store();
+    return Stream.concat(
+            store.members().values().stream().filter(Member::marksName).map(Member::name),
+            seen.memory().synchronous().marking().stream()
+                .filter(name -> store.member(name).isEmpty() && store.sync().names(name)))
+        .toList();
   }
 
   /**

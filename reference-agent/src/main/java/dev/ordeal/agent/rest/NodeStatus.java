@@ -74,7 +74,10 @@ record NodeStatus(
   }
 
   boolean isSyncStandby() {
-    return isInSync() && !snapshot.settings().isQuorum();
+    // While a standby is replaced, neither it nor its successor is certain to have every commit.
+    return isInSync()
+        && !snapshot.settings().isQuorum()
+        && view().filter(view -> view.sync().quorum() == 0).isPresent();
   }
 
   boolean isQuorumStandby() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -258,7 +259,8 @@ class ServerParametersTest {
                 restore_command 'cp'
                 work_mem = '8MB'
                 recovery_prefetch = 'off'
-                """))
+                """,
+                Set.of()))
         .isEqualTo("# comment\nwork_mem = '8MB'\nrecovery_prefetch = 'off'\n");
   }
 

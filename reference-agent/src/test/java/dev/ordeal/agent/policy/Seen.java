@@ -160,7 +160,13 @@ public final class Seen {
         Optional.empty(),
         false,
         new AgentMemory.Synchronous(
-            names, namesSince, primarySince, leavingSince, Optional.empty(), Optional.empty()),
+            names,
+            namesSince,
+            primarySince,
+            leavingSince,
+            Optional.empty(),
+            Optional.empty(),
+            List.of()),
         BallotMemory.NONE);
   }
 

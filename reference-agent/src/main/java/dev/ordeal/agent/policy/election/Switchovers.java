@@ -128,6 +128,6 @@ public final class Switchovers {
             answer.tags().replicateFrom().isPresent()
                 || seen.server().replication().standbys().stream()
                     .filter(Server.Standby::isStreaming)
-                    .anyMatch(standby -> standby.name().equalsIgnoreCase(answer.name())));
+                    .anyMatch(standby -> standby.isOf(answer.name())));
   }
 }

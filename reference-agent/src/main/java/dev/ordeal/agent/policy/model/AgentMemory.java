@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy.model;
 
 import dev.ordeal.world.Moment;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -76,6 +77,8 @@ public record AgentMemory(
    * @param keyReplaced the key {@code sync}; after this node has restricted promotion to itself,
    *     the value before that; empty once its server may have taken writes
    * @param written the names last written to the configuration while {@code names} were in effect
+   * @param marking the members whose keys said that they {@linkplain Member#marksName mark their
+   *     names} when last seen, also after those keys have expired
    */
   public record Synchronous(
       String names,
@@ -83,7 +86,8 @@ public record AgentMemory(
       Optional<Moment> primarySince,
       Optional<Moment> leavingSince,
       Optional<SyncState> keyReplaced,
-      Optional<String> written) {
+      Optional<String> written,
+      List<String> marking) {
 
     /** Names that are written, but that {@code server} has not loaded yet. */
     public Optional<String> pending(Server server) {
@@ -107,7 +111,8 @@ public record AgentMemory(
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),
-              Optional.empty()),
+              Optional.empty(),
+              List.of()),
           BallotMemory.NONE);
 
   /** A copy that records new {@code synchronous_standby_names} in the configuration. */
@@ -126,7 +131,8 @@ public record AgentMemory(
             known.primarySince,
             known.leavingSince,
             known.keyReplaced,
-            Optional.of(names)),
+            Optional.of(names),
+            known.marking),
         ballots);
   }
 

@@ -55,7 +55,6 @@ public record BallotMemory(
     return seen.isNamedLeader()
         && seen.store().sync().standbys().stream()
             .anyMatch(voter ->
-                standbys.stream()
-                    .noneMatch(each -> each.isStreaming() && each.name().equalsIgnoreCase(voter)));
+                standbys.stream().noneMatch(each -> each.isStreaming() && each.isOf(voter)));
   }
 }

@@ -32,6 +32,9 @@ public record Member(
 
   private static final int POSTGRES_PORT = 5432;
 
+  /** A field of the value; see {@link StandbyName}. */
+  public static final String MARKS_NAME = "marks_name";
+
   /**
    * Its replication progress.
    *
@@ -82,6 +85,11 @@ public record Member(
   /** Whether its agent takes part in ballots. */
   public boolean hasFastFailover() {
     return written.containsKey(FAST_FAILOVER);
+  }
+
+  /** Whether its agent knows {@linkplain StandbyName marked names}. */
+  public boolean marksName() {
+    return written.containsKey(MARKS_NAME);
   }
 
   public boolean isStreaming() {

@@ -100,6 +100,11 @@ public record Server(
     public boolean isStreaming() {
       return state.equals("streaming");
     }
+
+    /** Whether it has the plain or the marked name of {@code member}. */
+    public boolean isOf(String member) {
+      return StandbyName.isOf(name, member);
+    }
   }
 
   /** Whether the server needs a copy before it can start. */

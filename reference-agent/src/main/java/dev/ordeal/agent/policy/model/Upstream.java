@@ -11,12 +11,24 @@ import java.util.Optional;
  * @param host and port, where its server listens; several hosts, comma-separated, only for a remote
  * @param slot this node's replication slot on that server
  * @param remote whether it is the remote primary of a standby cluster, not a member
+ * @param marked whether this node streams under its {@linkplain StandbyName marked name}
  */
-public record Upstream(String name, String host, int port, Optional<String> slot, boolean remote) {
+public record Upstream(
+    String name, String host, int port, Optional<String> slot, boolean remote, boolean marked) {
+
+  /** With this node's plain name. */
+  public Upstream(String name, String host, int port, Optional<String> slot, boolean remote) {
+    this(name, host, port, slot, remote, false);
+  }
 
   /** A member of this cluster. */
   public Upstream(String name, String host, int port, Optional<String> slot) {
     this(name, host, port, slot, false);
+  }
+
+  /** The {@code application_name} of {@code member} on this server. */
+  public String applicationName(String member) {
+    return marked ? StandbyName.marked(member) : member;
   }
 
   /** Whether both have the same address. */

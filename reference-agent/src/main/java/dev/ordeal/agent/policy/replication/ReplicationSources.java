@@ -88,7 +88,9 @@ public final class ReplicationSources {
         member.name(),
         server.host(),
         server.port(),
-        seen.settings().slots().used() ? Optional.of(SlotNames.of(seen.me())) : Optional.empty());
+        seen.settings().slots().used() ? Optional.of(SlotNames.of(seen.me())) : Optional.empty(),
+        false,
+        seen.settings().isSynchronous() && member.marksName());
   }
 
   /**

@@ -42,24 +42,20 @@ public final class ExpectedStandbys {
    * nodes: emptying it later would block commits until the checkpointer has reloaded.
    */
   static SynchronousNames names(Observation seen) {
-    List<String> expected =
+    return SynchronousNames.of(seen.settings(), members(seen));
+  }
+
+  static List<Member> members(Observation seen) {
+    return SynchronousCandidates.choose(
+        seen.settings(),
         followers(seen)
-            .filter(member -> !seen.store().isLeader(member.name()))
+            .filter(
+                member -> !seen.store().isLeader(member.name()) && !wasLeader(seen, member.name()))
             .sorted(
                 Comparator.comparing((Member member) -> member.tags().noFailover())
                     .thenComparingLong(member -> -member.tags().syncPriority())
                     .thenComparing(Member::name))
-            .map(Member::name)
-            .filter(name -> !wasLeader(seen, name))
-            .toList();
-    boolean quorum = seen.settings().isQuorum();
-    if (expected.isEmpty() && seen.settings().synchronous().strict()) {
-      return SynchronousNames.allStandbys(quorum);
-    }
-    int count = Math.min(Math.max(1, seen.settings().synchronous().nodeCount()), expected.size());
-    return quorum
-        ? SynchronousNames.anyOf(count, expected)
-        : SynchronousNames.all(expected.subList(0, count));
+            .toList());
   }
 
   /** The member key of a leader that failed during its promotion still describes a replica. */
@@ -97,7 +93,7 @@ public final class ExpectedStandbys {
   }
 
   private static Set<String> named(Observation seen) {
-    return SynchronousNames.parse(seen.server().replication().synchronousNames()).set();
+    return SynchronousPlanner.present(seen).names();
   }
 
   private static boolean isNewerThan(Observation seen, Duration age) {

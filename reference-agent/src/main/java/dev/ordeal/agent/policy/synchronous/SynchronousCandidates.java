@@ -4,12 +4,15 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StandbyName;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.names.Lsn;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Which standbys may be synchronous, best first. Pure. */
 final class SynchronousCandidates {
@@ -32,8 +35,7 @@ final class SynchronousCandidates {
    */
   static List<Candidate> of(Observation seen) {
     SyncState sync = seen.store().sync();
-    Set<String> names =
-        SynchronousNames.parse(seen.server().replication().synchronousNames()).set();
+    Set<String> names = SynchronousPlanner.present(seen).names();
     List<Candidate> streaming =
         seen.store().membersBut(seen.me()).stream()
             .filter(member -> member.isRunning() && !member.tags().noSync())
@@ -61,9 +63,44 @@ final class SynchronousCandidates {
         .toList();
   }
 
-  private static Optional<Server.Standby> standby(Observation seen, Member member) {
+  /** The standbys that commits should wait for. */
+  static List<Member> chosen(Observation seen) {
+    return choose(seen.settings(), of(seen).stream().map(Candidate::member).toList());
+  }
+
+  /**
+   * As many as a commit needs, and in quorum mode all others that may be promoted. One that may not
+   * could be the only one with a commit, and its vote would then block every election.
+   *
+   * @param eligible best first
+   */
+  static List<Member> choose(DynamicSettings settings, List<Member> eligible) {
+    long promotable = eligible.stream().filter(member -> !member.tags().noFailover()).count();
+    long needed = Math.max(1, settings.synchronous().nodeCount());
+    return eligible.stream()
+        .limit(settings.isQuorum() ? Math.max(needed, promotable) : needed)
+        .toList();
+  }
+
+  /**
+   * Standbys that have everything committed before commits began to wait for them: they have
+   * flushed the WAL position at which the names had taken effect.
+   */
+  static Set<String> confirmed(Observation seen) {
+    Optional<Lsn> needed = seen.server().replication().namesEffectiveAt();
+    return of(seen).stream()
+        .filter(candidate -> List.of("sync", "quorum").contains(candidate.standby().syncState()))
+        .filter(candidate ->
+            needed.filter(at -> candidate.standby().flushed().compareTo(at) >= 0).isPresent())
+        .map(candidate -> candidate.member().name())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The client with the plain name of a member that marks its name is another program. */
+  static Optional<Server.Standby> standby(Observation seen, Member member) {
+    String name = StandbyName.of(member);
     return seen.server().replication().standbys().stream()
-        .filter(standby -> standby.name().equalsIgnoreCase(member.name()) && standby.isStreaming())
+        .filter(standby -> standby.name().equalsIgnoreCase(name) && standby.isStreaming())
         .findFirst();
   }
 

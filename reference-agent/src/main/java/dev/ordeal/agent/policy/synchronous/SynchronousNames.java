@@ -1,5 +1,8 @@
 package dev.ordeal.agent.policy.synchronous;
 
+import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.StandbyName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +21,10 @@ import java.util.stream.Collectors;
  */
 public record SynchronousNames(boolean any, int count, List<String> names) {
   public static final SynchronousNames NONE = new SynchronousNames(false, 0, List.of());
+
+  /** Commits wait, and no client has this name. A star would let any client confirm them. */
+  public static final SynchronousNames NO_STANDBY = all(List.of("no synchronous standby"));
+
   private static final Pattern PLAIN = Pattern.compile("[a-z_][a-z0-9_$]*");
   private static final Set<String> KEYWORDS = Set.of("first", "any");
   private static final Pattern LIST =
@@ -39,9 +46,14 @@ public record SynchronousNames(boolean any, int count, List<String> names) {
         : new SynchronousNames(true, count, List.copyOf(new TreeSet<>(names)));
   }
 
-  /** All standbys: the value in strict mode while no standby is available. */
-  public static SynchronousNames allStandbys(boolean any) {
-    return new SynchronousNames(any, 1, List.of("*"));
+  /** The value with which commits wait for {@code standbys}, as far as the settings ask. */
+  static SynchronousNames of(DynamicSettings settings, List<Member> standbys) {
+    List<String> names = standbys.stream().map(StandbyName::of).toList();
+    if (names.isEmpty()) {
+      return settings.synchronous().strict() ? NO_STANDBY : NONE;
+    }
+    int count = Math.clamp(settings.synchronous().nodeCount(), 1, names.size());
+    return settings.isQuorum() ? anyOf(count, names) : all(names);
   }
 
   /** Reads the text of the parameter, leniently: it accepts everything that PostgreSQL accepts. */
@@ -65,13 +77,9 @@ public record SynchronousNames(boolean any, int count, List<String> names) {
         .toList();
   }
 
-  public boolean isAllStandbys() {
-    return names.equals(List.of("*"));
-  }
-
-  /** The names, without the star. */
-  public Set<String> set() {
-    return isAllStandbys() ? Set.of() : new TreeSet<>(names);
+  /** The names that a client may have. */
+  public Set<String> standbys() {
+    return equals(NO_STANDBY) ? Set.of() : new TreeSet<>(names);
   }
 
   /** The text of the parameter as Patroni writes it. */

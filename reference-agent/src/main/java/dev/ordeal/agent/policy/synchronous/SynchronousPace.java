@@ -26,6 +26,9 @@ public final class SynchronousPace {
     if (!seen.isNamedLeader() || !seen.settings().isSynchronous()) {
       return Optional.empty();
     }
+    if (seen.memory().synchronous().pending(seen.server()).isPresent()) {
+      return Optional.of(SOON);
+    }
     boolean lately =
         seen.server().isPrimary()
             && seen.memory()
@@ -41,10 +44,11 @@ public final class SynchronousPace {
     return isAgreed(seen) ? Optional.empty() : Optional.of(lately ? SOON : CALM);
   }
 
-  /** Whether the key contains exactly the standbys that commits wait for. */
+  /** Whether the key describes exactly the standbys that commits wait for. */
   private static boolean isAgreed(Observation seen) {
-    SynchronousNames names = SynchronousNames.parse(seen.server().replication().synchronousNames());
-    return seen.store().sync().standbys().equals(names.set());
+    Quorum now = SynchronousPlanner.present(seen);
+    return now.voters().equals(now.names())
+        && now.quorum() == Math.max(0, now.names().size() - now.count());
   }
 
   /**
@@ -61,8 +65,9 @@ public final class SynchronousPace {
             .filter(member -> member.isRunning() && !member.tags().noSync())
             .filter(member ->
                 !hasEnough
-                    || seen.server().replication().standbys().stream()
-                        .anyMatch(standby -> standby.name().equalsIgnoreCase(member.name())))
+                    || (!member.tags().noFailover()
+                        && seen.server().replication().standbys().stream()
+                            .anyMatch(standby -> standby.isOf(member.name()))))
             .count();
     long wanted =
         seen.settings().isQuorum()

@@ -55,11 +55,17 @@ public final class SynchronousStandbyExit {
 
   /**
    * Whether commits still wait for this node and another leader can change that. Without a leader
-   * there are no commits, and no member could remove it from the key.
+   * there are no commits, and no member could remove it from the key. In strict mode only another
+   * standby can replace it.
    */
   public static boolean isHeld(DynamicSettings settings, StoreView store, String me) {
     boolean anotherLeads = store.leader().isPresent() && !store.isLeader(me);
-    return settings.isSynchronous() && anotherLeads && store.sync().isStandby(me);
+    boolean replaceable =
+        !settings.synchronous().strict()
+            || store.membersBut(me).stream()
+                .filter(member -> !store.isLeader(member.name()))
+                .anyMatch(member -> member.isRunning() && !member.tags().noSync());
+    return settings.isSynchronous() && anotherLeads && replaceable && store.sync().isStandby(me);
   }
 
   /** The longest time that it waits for its removal. */

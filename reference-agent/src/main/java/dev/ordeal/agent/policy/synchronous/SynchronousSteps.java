@@ -6,20 +6,15 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.SyncState;
-import dev.ordeal.names.Lsn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The next safe step between the key {@code sync} and {@code synchronous_standby_names}. Pure; an
  * agent may crash between any two steps.
- *
- * <p>Invariant: commits wait for a standby from before it is added to the key until after it is
- * removed.
  */
 public final class SynchronousSteps {
   /** Only decides when a wait is logged. */
@@ -82,61 +77,16 @@ public final class SynchronousSteps {
     Optional<String> pending = seen.memory().synchronous().pending(seen.server());
     if (pending.isPresent()) {
       // A key that is right for the present names may be wrong for those about to take effect.
-      return List.of(new Action.SetSynchronousNames(pending.get()), new Action.WakeUp());
+      return List.of(new Action.SetSynchronousNames(pending.get()));
     }
     if (ExpectedStandbys.areAwaited(seen)) {
       return List.of();
     }
-    return seen.settings().isQuorum() ? QuorumSteps.next(seen) : first(seen, sync);
-  }
-
-  private static List<Action> first(Observation seen, SyncState sync) {
-    SynchronousNames now = SynchronousNames.parse(seen.server().replication().synchronousNames());
-    Set<String> picked = picked(seen);
-    Set<String> kept = new TreeSet<>(sync.standbys());
-    kept.retainAll(picked);
-    kept.retainAll(now.set());
-    if (sync.quorum() > 0 || now.count() < now.set().size()) {
-      // After quorum mode no single standby is known to have every commit.
-      kept.clear();
+    List<Action> writes = new ArrayList<>(SynchronousPlanner.next(seen));
+    if (!writes.isEmpty()) {
+      writes.add(new Action.WakeUp());
     }
-    if (!picked.equals(now.set()) && !holdsDuringReload(seen, now, picked)) {
-      kept.clear();
-    }
-    List<Action> steps = new ArrayList<>();
-    if (!kept.equals(sync.standbys())) {
-      steps.add(new Action.WriteSync(SyncState.of(seen.me(), kept, 0, sync.revision())));
-    }
-    SynchronousNames wanted =
-        picked.isEmpty() && seen.settings().synchronous().strict()
-            ? SynchronousNames.allStandbys(false)
-            : SynchronousNames.all(picked);
-    if (!now.toString().equals(wanted.toString())) {
-      // At once after the key: a standby removed from it may stop soon, and commits would wait for
-      // it.
-      steps.add(new Action.SetSynchronousNames(wanted.toString()));
-    }
-    if (!steps.isEmpty()) {
-      steps.add(new Action.WakeUp());
-      return steps;
-    }
-    Set<String> confirmed = confirmed(seen);
-    confirmed.retainAll(picked);
-    confirmed.addAll(kept);
-    return confirmed.equals(sync.standbys())
-        ? List.of()
-        : List.of(new Action.WriteSync(SyncState.of(seen.me(), confirmed, 0, sync.revision())));
-  }
-
-  /**
-   * Whether commits wait for a standby that is in both the old and the new names, while only some
-   * WAL senders have reloaded. Between {@code 2 (a,b)} and {@code 2 (a,c)}, b and c suffice.
-   */
-  private static boolean holdsDuringReload(
-      Observation seen, SynchronousNames now, Set<String> picked) {
-    return !now.any()
-        && Math.min(now.count(), picked.size()) == 1
-        && seen.server().replication().namesEffectiveAt().isPresent();
+    return writes;
   }
 
   /** What the leader has been waiting for, if a reload takes unusually long. */
@@ -150,36 +100,6 @@ public final class SynchronousSteps {
         .filter(
             _ -> now.namesEffectiveAt().isEmpty() && known.names().equals(now.synchronousNames()))
         .map(_ -> "the checkpointer and the WAL senders to reload synchronous_standby_names");
-  }
-
-  private static Set<String> picked(Observation seen) {
-    Set<String> picked = new TreeSet<>();
-    SynchronousCandidates.of(seen).stream()
-        .limit(Math.max(1, seen.settings().synchronous().nodeCount()))
-        .forEach(candidate -> picked.add(candidate.member().name()));
-    return picked;
-  }
-
-  /**
-   * Standbys that have everything committed before commits began to wait for them: they have
-   * flushed the WAL position at which the names had taken effect.
-   */
-  static Set<String> confirmed(Observation seen) {
-    Set<String> confirmed = new TreeSet<>();
-    Optional<Lsn> effectiveAt = seen.server().replication().namesEffectiveAt();
-    if (effectiveAt.isEmpty()) {
-      return confirmed;
-    }
-    Lsn needed = effectiveAt.get();
-    SynchronousCandidates.of(seen).stream()
-        .filter(candidate -> isWaitedFor(candidate.standby()))
-        .filter(candidate -> candidate.standby().flushed().compareTo(needed) >= 0)
-        .forEach(candidate -> confirmed.add(candidate.member().name()));
-    return confirmed;
-  }
-
-  private static boolean isWaitedFor(Server.Standby standby) {
-    return standby.syncState().equals("sync") || standby.syncState().equals("quorum");
   }
 
   private static String usersOwn(Observation seen) {

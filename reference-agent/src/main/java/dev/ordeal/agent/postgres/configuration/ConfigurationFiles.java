@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -64,7 +65,7 @@ public final class ConfigurationFiles implements ConfigurationWriter {
       ServerSettings.Logins logins = settings.logins();
       upstream.ifPresent(source ->
           writePassword(logins.pgpass(), logins.replication(), source.hosts(), source.port()));
-      changed |= removeRecoveryFromAutoConf();
+      changed |= removeOverrides(synchronousNames);
       original.copy();
       return changed;
     } catch (IOException e) {
@@ -89,7 +90,7 @@ public final class ConfigurationFiles implements ConfigurationWriter {
         data.writeRecoverySignal(configured);
       }
       if (!keep) {
-        removeRecoveryFromAutoConf();
+        removeOverrides(synchronousNames);
       }
       writeMain(values);
       writeRules(settings.hostRules(), dynamic.postgresql().hba());
@@ -114,16 +115,17 @@ public final class ConfigurationFiles implements ConfigurationWriter {
     }
   }
 
-  private boolean removeRecoveryFromAutoConf() throws IOException {
-    Path autoConf = directory.resolve("postgresql.auto.conf");
-    return Files.exists(autoConf)
-        && replace(autoConf, withoutRecovery(Files.readAllBytes(autoConf)));
-  }
-
   /** ISO 8859-1 keeps every byte: values may be in any database encoding. */
-  private static byte[] withoutRecovery(byte[] text) {
-    return RecoveryParameters.dropFrom(new String(text, StandardCharsets.ISO_8859_1))
-        .getBytes(StandardCharsets.ISO_8859_1);
+  private boolean removeOverrides(Optional<String> synchronousNames) throws IOException {
+    Path autoConf = directory.resolve("postgresql.auto.conf");
+    if (!Files.exists(autoConf)) {
+      return false;
+    }
+    String kept =
+        RecoveryParameters.dropFrom(
+            Files.readString(autoConf, StandardCharsets.ISO_8859_1),
+            synchronousNames.isPresent() ? Set.of("synchronous_standby_names") : Set.of());
+    return replace(autoConf, kept.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   private void preserveOriginal() throws IOException {
@@ -208,7 +210,7 @@ public final class ConfigurationFiles implements ConfigurationWriter {
             new RecoveryParameters.Source(new HostAndPort(each.host(), each.port()), each.slot())),
         new ServerUser(Optional.of(user.name()), user.password(), user.connection()),
         settings.logins().pgpass(),
-        settings.name(),
+        upstream.map(each -> each.applicationName(settings.name())).orElse(settings.name()),
         settings.logins().database(),
         majorVersion());
   }

@@ -176,7 +176,7 @@ public final class ServerConfiguration {
   public synchronized boolean write(boolean replica) {
     if (replica && dynamic.isSynchronous() && dynamic.synchronous().strict()) {
       // It may be promoted before its checkpointer has reloaded other names.
-      adoptSynchronousNames(SynchronousNames.allStandbys(dynamic.isQuorum()).toString());
+      adoptSynchronousNames(SynchronousNames.NO_STANDBY.toString());
     }
     boolean before = unread;
     // If writing fails, some files may already have been replaced.

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.cycle.LivenessProbe;
+import dev.ordeal.agent.policy.model.StandbyName;
 import dev.ordeal.world.Moment;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +21,10 @@ public final class StandbyActivity {
     Map<String, String> byStandby = new TreeMap<>();
     Set<String> probing = new TreeSet<>();
     for (LocalQueries.SenderActivity sender : senders) {
-      String name = sender.name().toLowerCase(Locale.ROOT).replace(LivenessProbe.SUFFIX, "");
+      String name =
+          StandbyName.unmarked(sender.name())
+              .toLowerCase(Locale.ROOT)
+              .replace(LivenessProbe.SUFFIX, "");
       byStandby.merge(name, sender.last(), String::concat);
       if (sender.name().endsWith(LivenessProbe.SUFFIX)) {
         probing.add(name);

@@ -84,7 +84,7 @@ class HaPolicyTest {
             .sync("node2", Set.of("node1"), 0),
         "promotion",
         new Action.WriteSync(SyncState.of("node1", Set.of(), 0, 3)),
-        new Action.SetSynchronousNames("*"),
+        new Action.SetSynchronousNames("\"no synchronous standby\""),
         new Action.Promote());
   }
 

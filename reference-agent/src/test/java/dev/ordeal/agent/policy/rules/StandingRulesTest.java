@@ -3,9 +3,11 @@ package dev.ordeal.agent.policy.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.Seen;
+import dev.ordeal.agent.policy.Settings;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.SynchronousMode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,14 +63,26 @@ class StandingRulesTest {
   }
 
   @Test
-  void queries_yield_to_replay_only_on_a_needed_standby_that_does_not_stream_from_the_leader() {
+  void queries_yield_to_replay_on_a_needed_standby_that_does_not_stream_from_the_leader() {
     var end = new Action.EndRecoveryConflict();
     Seen seen = Seen.replica().mode(SynchronousMode.ON, false, 1).sync("node2", Set.of("node1"), 0);
 
     assertThat(actions(seen)).doesNotContain(end);
     assertThat(actions(seen.ledBy("node3").sync("node3", Set.of("node1"), 0))).contains(end);
-    assertThat(actions(seen.sync("node3", Set.of(), 0))).doesNotContain(end);
-    assertThat(actions(seen.mode(SynchronousMode.ON, true, 1))).contains(end);
+    assertThat(actions(seen.sync("node3", Set.of(), 0))).contains(end);
     assertThat(actions(seen.tagged(Map.of("nosync", true)))).doesNotContain(end);
+  }
+
+  @Test
+  void with_remote_apply_queries_yield_to_replay_on_a_listed_standby_that_streams() {
+    var end = new Action.EndRecoveryConflict();
+    Seen seen =
+        Seen.replica()
+            .settings(
+                Settings.quorum(
+                    Duration.ofSeconds(30), Map.of("synchronous_commit", "remote_apply")));
+
+    assertThat(actions(seen.sync("node2", Set.of("node1"), 0))).contains(end);
+    assertThat(actions(seen.sync("node2", Set.of("node3"), 0))).doesNotContain(end);
   }
 }

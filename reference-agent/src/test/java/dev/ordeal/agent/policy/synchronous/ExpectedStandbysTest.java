@@ -45,7 +45,8 @@ class ExpectedStandbysTest {
     assertThat(ExpectedStandbys.names(standby(SynchronousMode.ON, false).without("node3").now()))
         .hasToString("");
     assertThat(ExpectedStandbys.names(standby(SynchronousMode.ON, false).now())).hasToString("");
-    assertThat(ExpectedStandbys.names(standby(SynchronousMode.ON, true).now())).hasToString("*");
+    assertThat(ExpectedStandbys.names(standby(SynchronousMode.ON, true).now()))
+        .hasToString("\"no synchronous standby\"");
   }
 
   @Test

@@ -2,8 +2,7 @@ package dev.ordeal.agent.policy.synchronous;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.synchronous.QuorumSteps.Quorum;
-import dev.ordeal.agent.policy.synchronous.QuorumSteps.Step;
+import dev.ordeal.agent.policy.synchronous.Quorum.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,7 +55,7 @@ final class QuorumHistoryTest {
       }
       for (Set<String> wanted : SUBSETS) {
         for (int count = wanted.isEmpty() ? 0 : 1; count <= wanted.size(); count++) {
-          next.add(after(QuorumSteps.step(now, wanted, count, confirmed)));
+          next.add(after(now.step(wanted, count, confirmed)));
         }
       }
       return next;
@@ -121,16 +120,15 @@ final class QuorumHistoryTest {
   @Test
   void the_vote_of_a_standby_is_needed_until_the_others_have_what_it_had() {
     var now = new Quorum(Set.of("a", "c"), 1, Set.of("a"), 1);
-    assertThat(QuorumSteps.step(now, Set.of("a"), 1, Set.of())).isEqualTo(new Step.Nothing());
-    assertThat(QuorumSteps.step(now, Set.of("a"), 1, Set.of("a")))
-        .isEqualTo(new Step.Key(Set.of("a"), 0));
+    assertThat(now.step(Set.of("a"), 1, Set.of())).isEqualTo(new Step.Nothing());
+    assertThat(now.step(Set.of("a"), 1, Set.of("a"))).isEqualTo(new Step.Key(Set.of("a"), 0));
   }
 
   /** The only standby never catches up, and another one has joined. */
   @Test
   void commits_do_not_wait_for_a_standby_that_never_catches_up() {
     var now = new Quorum(Set.of(), 0, Set.of("a"), 1);
-    assertThat(QuorumSteps.step(now, Set.of("a", "c"), 1, Set.of()))
+    assertThat(now.step(Set.of("a", "c"), 1, Set.of()))
         .isEqualTo(new Step.Names(Set.of("a", "c"), 1));
   }
 

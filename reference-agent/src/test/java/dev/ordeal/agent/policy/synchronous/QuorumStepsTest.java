@@ -2,8 +2,7 @@ package dev.ordeal.agent.policy.synchronous;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.agent.policy.synchronous.QuorumSteps.Quorum;
-import dev.ordeal.agent.policy.synchronous.QuorumSteps.Step;
+import dev.ordeal.agent.policy.synchronous.Quorum.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,7 +64,7 @@ class QuorumStepsTest {
           looked++;
           assertThat(now.coversNames()).as("%s", now).isTrue();
           for (Set<String> confirmed : List.of(ALL, Set.<String>of())) {
-            Quorum next = after(now, QuorumSteps.step(now, wanted, count, confirmed));
+            Quorum next = after(now, now.step(wanted, count, confirmed));
             if (known.add(next)) {
               open.add(next);
             }
@@ -92,7 +91,7 @@ class QuorumStepsTest {
       Quorum from, Set<String> wanted, int count, Set<String> confirmed) {
     Quorum now = from;
     for (int steps = 0; steps < 3; steps++) {
-      now = after(now, QuorumSteps.step(now, wanted, count, confirmed));
+      now = after(now, now.step(wanted, count, confirmed));
     }
     return now;
   }
@@ -103,7 +102,7 @@ class QuorumStepsTest {
     Set<String> both = Set.of("a", "b");
     assertThat(afterThree(new Quorum(both, 0, both, 2), Set.of("a"), 1, ALL).voters())
         .containsExactly("a");
-    assertThat(QuorumSteps.step(new Quorum(both, 0, both, 2), Set.of("a"), 1, ALL))
+    assertThat(new Quorum(both, 0, both, 2).step(Set.of("a"), 1, ALL))
         .isEqualTo(new Step.Key(both, 1));
   }
 }

@@ -45,7 +45,7 @@ class SynchronousStepsTest {
     assertThat(SynchronousSteps.next(seen.standby("node2", "sync", 1999).now())).isEmpty();
     Seen caughtUp = leader().sync("node1", Set.of(), 0).names("node2", 2000);
     assertThat(SynchronousSteps.next(caughtUp.standby("node2", "sync", 2000).now()))
-        .containsExactly(new Action.WriteSync(key("node2")));
+        .containsExactly(new Action.WriteSync(key("node2")), AGAIN);
   }
 
   @Test
@@ -64,7 +64,7 @@ class SynchronousStepsTest {
   }
 
   @Test
-  void a_lost_standby_is_removed_from_the_key_before_the_names() {
+  void a_lost_patroni_standby_is_removed_from_the_key_before_the_names() {
     Seen seen = leader().sync("node1", Set.of("node2"), 0).names("node2", 10);
     assertThat(SynchronousSteps.next(seen.standby("node3", "async", 1000).now()))
         .containsExactly(
@@ -78,7 +78,7 @@ class SynchronousStepsTest {
   }
 
   @Test
-  void no_voter_of_a_quorum_stays_in_the_key_as_a_synchronous_standby() {
+  void no_patroni_voter_of_a_quorum_stays_in_the_key_as_a_synchronous_standby() {
     Seen seen =
         leader().sync("node1", Set.of("node2", "node3"), 1).names("ANY 1 (node2,node3)", 10);
     assertThat(
@@ -89,11 +89,16 @@ class SynchronousStepsTest {
   }
 
   @Test
-  void strict_mode_waits_for_any_standby_rather_than_none() {
-    Seen seen =
-        Seen.leader().mode(SynchronousMode.ON, true, 1).sync("node1", Set.of(), 0).names("x", 1);
-    assertThat(SynchronousSteps.next(seen.now()))
-        .containsExactly(new Action.SetSynchronousNames("*"), AGAIN);
+  void strict_mode_without_names_waits_for_a_name_that_no_client_has() {
+    for (String names : List.of("", "*")) {
+      Seen seen =
+          Seen.leader()
+              .mode(SynchronousMode.ON, true, 1)
+              .sync("node1", Set.of(), 0)
+              .names(names, 1);
+      assertThat(SynchronousSteps.next(seen.now()))
+          .containsExactly(new Action.SetSynchronousNames("\"no synchronous standby\""), AGAIN);
+    }
   }
 
   @Test
@@ -130,7 +135,8 @@ class SynchronousStepsTest {
     assertThat(SynchronousSteps.next(seen.now()))
         .containsExactly(new Action.SetSynchronousNames("ANY 1 (node2)"), AGAIN);
     assertThat(SynchronousSteps.next(seen.sync("node1", Set.of("node2"), 0).now()))
-        .containsExactly(new Action.WriteSync(key()), AGAIN);
+        .containsExactly(
+            new Action.WriteSync(key()), new Action.SetSynchronousNames("ANY 1 (node2)"), AGAIN);
   }
 
   /** node2 was away for one cycle; the names without it are about to take effect. */
@@ -147,10 +153,10 @@ class SynchronousStepsTest {
     assertThat(SynchronousSteps.next(seen.now())).startsWith(new Action.WriteSync(key("node2")));
     seen.namesWritten("");
     assertThat(SynchronousSteps.next(seen.now()))
-        .containsExactly(new Action.SetSynchronousNames(""), AGAIN);
+        .containsExactly(new Action.SetSynchronousNames(""));
     seen.remembers(MemoryUpdate.after(seen.now()));
     assertThat(SynchronousSteps.next(seen.now()))
-        .containsExactly(new Action.SetSynchronousNames(""), AGAIN);
+        .containsExactly(new Action.SetSynchronousNames(""));
     assertThat(SynchronousSteps.next(seen.namesNow("").now()))
         .containsExactly(new Action.SetSynchronousNames(names), AGAIN);
   }
@@ -170,7 +176,7 @@ class SynchronousStepsTest {
 
   /** The WAL sender of node4 may still count, and confirm a commit together with that of node3. */
   @Test
-  void no_standby_stays_in_the_key_while_one_of_several_is_replaced() {
+  void no_patroni_standby_stays_in_the_key_while_one_of_several_is_replaced() {
     Seen seen =
         Seen.leader()
             .mode(SynchronousMode.ON, false, 2)

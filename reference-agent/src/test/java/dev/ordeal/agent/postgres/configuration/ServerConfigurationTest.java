@@ -71,7 +71,7 @@ final class ServerConfigurationTest {
   void in_strict_mode_a_standby_has_names_from_its_start() throws IOException {
     configuration.use(settings(Map.of("synchronous_mode", true, "synchronous_mode_strict", true)));
     configuration.write(true);
-    assertThat(main()).contains(SYNCHRONOUS_NAMES + " = '*'");
+    assertThat(main()).contains(SYNCHRONOUS_NAMES + " = '\"no synchronous standby\"'");
   }
 
   @Test
@@ -120,6 +120,18 @@ final class ServerConfigurationTest {
     Files.writeString(automatic, "primary_conninfo = 'host=elsewhere'\n");
     assertThat(configuration.write(true)).isTrue();
     assertThat(Files.readString(automatic)).doesNotContain("elsewhere");
+  }
+
+  @Test
+  void alter_system_overrides_the_synchronous_standbys_only_outside_synchronous_mode()
+      throws IOException {
+    Path automatic = data("postgresql.auto.conf");
+    Files.writeString(automatic, "synchronous_standby_names = ''\nwork_mem = '8MB'\n");
+    writeAndMarkAsRead(false);
+    assertThat(automatic).content().contains(SYNCHRONOUS_NAMES);
+    configuration.use(settings(Map.of("synchronous_mode", true)));
+    configuration.write(false);
+    assertThat(automatic).hasContent("work_mem = '8MB'");
   }
 
   @Test

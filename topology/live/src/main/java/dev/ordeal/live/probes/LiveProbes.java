@@ -255,7 +255,7 @@ public final class LiveProbes implements Probes, AutoCloseable {
         .flatMap(addresses::memberAt)
         .map(NodeName::new)
         .filter(servers::containsKey)
-        .or(() -> names.node(standby.applicationName()));
+        .or(() -> names.node(ReplicationTree.nodeName(standby.applicationName())));
   }
 
   private Optional<ReplicationTree> replication(NodeName leader, Duration limit) {

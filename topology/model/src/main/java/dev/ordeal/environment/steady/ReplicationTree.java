@@ -72,9 +72,15 @@ public record ReplicationTree(List<NodeName> streaming, List<NodeName> silent) {
     return standby.streaming() && standby.timeline().isEmpty() && !standby.hasReached(leader);
   }
 
+  /** With synchronous replication, the reference agent adds a word to a standby's name. */
+  public static String nodeName(String applicationName) {
+    return applicationName.replaceFirst(" member$", "");
+  }
+
   /** Removes the nodes with these names from {@code nodes}, and returns them. */
   private static List<NodeName> take(List<String> names, List<NodeName> nodes) {
-    List<NodeName> taken = nodes.stream().filter(node -> names.contains(node.value())).toList();
+    List<String> plain = names.stream().map(ReplicationTree::nodeName).toList();
+    List<NodeName> taken = nodes.stream().filter(node -> plain.contains(node.value())).toList();
     nodes.removeAll(taken);
     return taken;
   }

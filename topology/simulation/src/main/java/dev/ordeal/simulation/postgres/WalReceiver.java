@@ -111,6 +111,7 @@ final class WalReceiver {
         source.isPresent()
             && upstream.isPresent()
             && source.get().sameServerAs(upstream.get())
+            && source.get().marked() == upstream.get().marked()
             && source.get().slot().equals(upstream.get().slot());
     source = upstream;
     if (!same || connection == null) {
@@ -171,7 +172,7 @@ final class WalReceiver {
     Request request =
         new Request(
             this,
-            postmaster.node(),
+            upstream.applicationName(postmaster.node()),
             upstream.slot(),
             data.timelines.current(),
             data.wal.end(),

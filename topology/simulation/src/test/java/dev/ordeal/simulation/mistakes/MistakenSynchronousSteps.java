@@ -3,6 +3,7 @@ package dev.ordeal.simulation.mistakes;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StandbyName;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.synchronous.SynchronousNames;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ final class MistakenSynchronousSteps {
     for (Action action : original.actions()) {
       if (action instanceof Action.SetSynchronousNames(String names) && isLeader(seen, original)) {
         Set<String> all = new TreeSet<>(seen.store().sync().standbys());
-        all.addAll(SynchronousNames.parse(names).set());
+        all.addAll(members(names));
         int quorum = seen.settings().isQuorum() ? all.size() - 1 : 0;
         if (!all.equals(seen.store().sync().standbys())) {
           actions.add(
@@ -43,8 +44,7 @@ final class MistakenSynchronousSteps {
               && seen.store().sync().standbys().containsAll(state.standbys())
               && !state
                   .standbys()
-                  .containsAll(
-                      SynchronousNames.parse(seen.server().replication().synchronousNames()).set());
+                  .containsAll(members(seen.server().replication().synchronousNames()));
       if (removes && action instanceof Action.WriteSync(SyncState state)) {
         actions.add(new Action.SetSynchronousNames(text(seen, state.standbys()).toString()));
         return new Decision(original.rule(), original.reason(), actions);
@@ -60,7 +60,12 @@ final class MistakenSynchronousSteps {
         && original.actions().stream().noneMatch(Action.Promote.class::isInstance);
   }
 
-  private static SynchronousNames text(Observation seen, Set<String> names) {
+  private static List<String> members(String names) {
+    return SynchronousNames.parse(names).standbys().stream().map(StandbyName::unmarked).toList();
+  }
+
+  private static SynchronousNames text(Observation seen, Set<String> members) {
+    List<String> names = members.stream().map(StandbyName::marked).toList();
     return seen.settings().isQuorum()
         ? SynchronousNames.anyOf(1, names)
         : SynchronousNames.all(names);

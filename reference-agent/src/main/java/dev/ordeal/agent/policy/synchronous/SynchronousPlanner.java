@@ -1,0 +1,116 @@
+package dev.ordeal.agent.policy.synchronous;
+
+import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.StandbyName;
+import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.agent.policy.synchronous.Quorum.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Applies {@link Quorum} to what the leader sees, in synchronous and in quorum mode. Pure. */
+final class SynchronousPlanner {
+  private SynchronousPlanner() {}
+
+  /** The next writes; empty if the state is complete or a standby has to catch up. */
+  static List<Action> next(Observation seen) {
+    Quorum now = present(seen);
+    List<Member> wanted = SynchronousCandidates.chosen(seen);
+    List<Action> writes = new ArrayList<>();
+    Step step = readable(seen, now, step(seen, now, wanted));
+    if (step instanceof Step.Key(var voters, int quorum)) {
+      long revision = seen.store().sync().revision();
+      writes.add(new Action.WriteSync(SyncState.of(seen.me(), voters, quorum, revision)));
+      // The names follow at once, since commits may be waiting for a standby that is gone.
+      step = step(seen, now.withKey(voters, quorum), wanted);
+    }
+    // The same standbys are written differently after a change of the mode or of their agent.
+    String names = SynchronousNames.of(seen.settings(), wanted).toString();
+    boolean respelled =
+        step instanceof Step.Nothing
+            && !wanted.isEmpty()
+            && !names.equals(seen.server().replication().synchronousNames());
+    if (step instanceof Step.Names || respelled) {
+      writes.add(new Action.SetSynchronousNames(names));
+    }
+    return writes;
+  }
+
+  private static Step step(Observation seen, Quorum now, List<Member> wanted) {
+    if (!wanted.isEmpty()) {
+      return now.step(
+          wanted.stream().map(Member::name).collect(Collectors.toCollection(TreeSet::new)),
+          SynchronousNames.of(seen.settings(), wanted).count(),
+          SynchronousCandidates.confirmed(seen));
+    }
+    if (seen.settings().synchronous().strict()) {
+      // The last standbys stay: they have the last commits, and no other can be acknowledged.
+      return now.isSafe() && now.waitsForNames()
+          ? new Step.Nothing()
+          : now.voters().isEmpty() ? new Step.Names(Set.of(), 1) : Step.EMPTY_KEY;
+    }
+    return isWithdrawing(seen, now)
+        ? now.stepToNames(Set.of(), 0)
+        : now.step(Set.of(), 0, Set.of());
+  }
+
+  /** A standby stops once it has left the key, so it stays there while commits may wait for it. */
+  private static boolean isWithdrawing(Observation seen, Quorum now) {
+    Server.Replication replication = seen.server().replication();
+    return (now.count() > 0 || replication.namesEffectiveAt().isEmpty())
+        && now.voters().stream()
+            .flatMap(voter -> seen.store().member(voter).stream())
+            .anyMatch(voter -> SynchronousCandidates.standby(seen, voter).isPresent());
+  }
+
+  /** Outside quorum mode, Patroni takes each listed standby to have every commit. */
+  private static Step readable(Observation seen, Quorum now, Step step) {
+    if (seen.settings().isQuorum()) {
+      return step;
+    }
+    boolean misleads =
+        step instanceof Step.Key(var voters, int quorum)
+            ? quorum > 0 && !voters.stream().allMatch(voter -> countsVotes(seen, voter))
+            : now.quorum() > 0
+                && now.voters().stream()
+                    .flatMap(voter -> seen.store().member(voter).stream())
+                    .anyMatch(voter -> !voter.isReferenceAgent());
+    return misleads ? Step.EMPTY_KEY : step;
+  }
+
+  private static boolean countsVotes(Observation seen, String name) {
+    return seen.store()
+        .member(name)
+        .map(Member::isReferenceAgent)
+        .orElseGet(() -> seen.memory().synchronous().marking().contains(name));
+  }
+
+  /** The key and the server's parameter, in terms of members. */
+  static Quorum present(Observation seen) {
+    SyncState sync = seen.store().sync();
+    SynchronousNames names = SynchronousNames.parse(seen.server().replication().synchronousNames());
+    return new Quorum(
+        members(seen, sync.standbys().stream()),
+        sync.quorum(),
+        members(seen, names.standbys().stream()),
+        names.count());
+  }
+
+  private static Set<String> members(Observation seen, Stream<String> names) {
+    return names
+        .map(name ->
+            Stream.concat(
+                    seen.store().members().keySet().stream(),
+                    seen.store().sync().standbys().stream())
+                .filter(member -> StandbyName.isOf(name, member))
+                .findFirst()
+                .orElseGet(() -> StandbyName.unmarked(name)))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+}
