@@ -180,6 +180,14 @@ final class SimulatedRunTest {
     assertThat(surprises(scenario, Misbehaviour.KEEPS_FRAGMENTS)).containsExactly("story");
   }
 
+  @Test
+  void a_skipped_timeline_without_an_archived_history_file_breaks_the_archive() {
+    Scenario scenario = SimulatedRun.read(Path.of("found/timeline-is-skipped.yaml"));
+
+    assertThat(surprises(scenario, Misbehaviour.ARCHIVES_NO_SKIPPED_TIMELINE))
+        .containsExactly("archive-complete");
+  }
+
   private static List<String> surprises(Scenario scenario, Misbehaviour... planted) {
     return Judgement.of(scenario, SimulatedRun.run(scenario, 3, planted)).surprises().stream()
         .map(verdict -> verdict.promise())

@@ -181,7 +181,8 @@ public interface Postgres {
   Optional<Map<String, String>> standbyActivity();
 
   /**
-   * Runs the user's script before a promotion; long. Refused if the script forbids the promotion.
+   * Runs the user's script before a promotion, and restarts a server that aims at a timeline which
+   * it cannot reach; long. Refused if the script forbids the promotion.
    */
   void beforePromotion();
 

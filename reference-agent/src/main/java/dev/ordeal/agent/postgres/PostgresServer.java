@@ -19,6 +19,7 @@ import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.postgres.control.ConfigurationReload;
 import dev.ordeal.agent.postgres.control.Divergence;
+import dev.ordeal.agent.postgres.control.HistoryArchiving;
 import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.postgres.control.LogicalSlotUpkeep;
 import dev.ordeal.agent.postgres.control.ReplicaStreaming;
@@ -63,6 +64,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   private final ServerTools tools;
   private final ReplicaStreaming streaming;
   private final ServerPromotion promotion;
+  private final HistoryArchiving histories;
   private final ServerCheckpoint checkpoint;
   private final SlotUpkeep slots;
   private final LogicalSlotUpkeep logicalSlots;
@@ -85,7 +87,8 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     this.serverStop = operations.stop();
     this.tools = tools.apply(operations);
     this.streaming = new ReplicaStreaming(parts, reload, inspection);
-    this.promotion = new ServerPromotion(parts, inspection);
+    this.promotion = new ServerPromotion(operations);
+    this.histories = new HistoryArchiving(parts, this.tools.archive());
     this.checkpoint = new ServerCheckpoint(parts);
     this.slots = new SlotUpkeep(parts, inspection);
     this.logicalSlots = new LogicalSlotUpkeep(parts, inspection, this.tools.logicalSlots());
@@ -97,7 +100,9 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public Server inspect() {
-    return inspection.inspect();
+    Server seen = inspection.inspect();
+    histories.follow(seen);
+    return seen;
   }
 
   @Override
@@ -216,6 +221,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void startAsReplica(Optional<Upstream> source, Duration limit) {
+    promotion.abandon();
     if (!parts.postmaster().isAlive()) {
       tools.beforeStandby(source);
     }
@@ -239,12 +245,13 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void rewind(Upstream leader) {
-    Divergence.requireRewindable(parts, leader);
+    Divergence.prepareRewind(parts, leader);
     tools.rewind(leader);
   }
 
   @Override
   public void follow(Optional<Upstream> source) {
+    promotion.abandon();
     if (source.isEmpty()
         || parts.configuration().upstream().isPresent()
         || tools.isSafeToFollow(source.get())) {
@@ -280,6 +287,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   @Override
   public void beforePromotion() {
     parts.scripts().prePromote();
+    promotion.prepare();
   }
 
   @Override

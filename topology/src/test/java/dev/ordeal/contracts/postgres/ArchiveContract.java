@@ -8,7 +8,9 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.world.Mailbox;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Servers that share a WAL archive. */
@@ -27,6 +29,58 @@ public interface ArchiveContract extends ServerFixture {
 
       assertThat(place.three().postgres().inspect().wal().timeline()).contains(3);
       place.until(() -> place.isArchived(3));
+    });
+  }
+
+  @Test
+  default void the_history_files_of_skipped_timelines_are_archived_before_that_of_the_primary() {
+    at(place -> {
+      Node one = primary(place);
+      replica(place, place.two(), one);
+      one.kill();
+
+      place.two().postgres().promote(4);
+
+      place.until(() -> place.isArchived(4));
+      assertThat(List.of(2, 3)).allMatch(place::isArchived);
+    });
+  }
+
+  @Test
+  default void a_primary_archives_the_history_files_that_its_predecessors_have_left_out() {
+    at(place -> {
+      Node two = Cluster.replicaLeftAlone(place);
+      Node three = place.three();
+      two.postgres().promote(3);
+      replica(place, three, two);
+      two.kill();
+
+      three.postgres().promote(4);
+      three.postgres().inspect();
+
+      place.until(() -> Stream.of(2, 3, 4).allMatch(place::isArchived));
+    });
+  }
+
+  /** Node two is promoted by hand while node one remains the primary. */
+  @Test
+  default void a_standby_starts_although_the_archive_has_a_timeline_that_forked_earlier() {
+    at(place -> {
+      Node one = primary(place);
+      Node three = place.three();
+      replica(place, place.two(), one);
+      replica(place, three, one);
+      place.two().postgres().promote(2);
+      place.until(() -> place.isArchived(2));
+      Cluster.writes(one, 1);
+      Cluster.catchesUp(place, three, one);
+      three.postgres().stop(StopMode.FAST, LIMIT);
+
+      three.postgres().startAsReplica(Optional.of(one.upstream()), LIMIT);
+
+      Cluster.writes(one, 2);
+      Cluster.catchesUp(place, three, one);
+      assertThat(three.rows()).containsExactly(1L, 2L);
     });
   }
 

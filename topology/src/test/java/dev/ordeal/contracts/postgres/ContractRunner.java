@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -29,31 +31,39 @@ public final class ContractRunner {
   static final String INDENT = "  ";
   private static final int LANES = 2;
 
-  private final Queue<Method> remaining = new ArrayDeque<>(tests());
+  private final Queue<Method> remaining;
 
   private final Path report;
 
-  private ContractRunner(Path report) {
+  private ContractRunner(Path report, String names) {
+    this.remaining = new ArrayDeque<>(tests(names));
     this.report = report;
   }
 
-  /** The tests of the contract and those only for real servers, sorted by name. */
-  static List<Method> tests() {
+  /**
+   * The tests of the contract and those only for real servers, sorted by name.
+   *
+   * @param names a regular expression that is found in {@code Interface#method}
+   */
+  static List<Method> tests(String names) {
+    Predicate<String> chosen = Pattern.compile(names).asPredicate();
     return Stream.of(RealServers.class.getMethods())
         .filter(method -> method.isAnnotationPresent(Test.class))
+        .filter(method ->
+            chosen.test(method.getDeclaringClass().getSimpleName() + "#" + method.getName()))
         .sorted(Comparator.comparing(Method::getName))
         .toList();
   }
 
   /**
    * @param arguments an empty directory for data, the template data directory, the file with the
-   *     passwords of its roles, and the report file to write
+   *     passwords of its roles, the report file to write, and the names of the tests
    */
   public static void main(String[] arguments) throws IOException {
     Path folder = Path.of(arguments[0]);
     Path template = Path.of(arguments[1]);
     Map<String, String> passwords = passwords(Path.of(arguments[2]));
-    ContractRunner runner = new ContractRunner(Path.of(arguments[3]));
+    ContractRunner runner = new ContractRunner(Path.of(arguments[3]), arguments[4]);
     try (var lanes = java.util.concurrent.Executors.newFixedThreadPool(LANES)) {
       for (int lane = 0; lane < LANES; lane++) {
         Path own = Files.createDirectory(folder.resolve("lane" + lane));

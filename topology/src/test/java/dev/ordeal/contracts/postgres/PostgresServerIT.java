@@ -19,12 +19,14 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Runs the contract on real servers. The tests run in a container, because the agent accesses its
- * server through processes and files; this class only reports their results.
+ * server through processes and files; this class only reports their results. {@code
+ * -Dordeal.contract=REGEX} selects tests by name.
  */
 @Tag("container")
 final class PostgresServerIT {
   private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final String REPORT = "/tmp/report";
+  private static final String NAMES = System.getProperty("ordeal.contract", ".");
   private static final Path LOG = Path.of("target/postgres-contract.log").toAbsolutePath();
 
   @TestFactory
@@ -32,7 +34,7 @@ final class PostgresServerIT {
     Results answer = runTests();
     Files.writeString(LOG, answer.log());
     Map<String, String> byName = failures(answer.report());
-    return ContractRunner.tests().stream()
+    return ContractRunner.tests(NAMES).stream()
         .map(test ->
             dynamicTest(
                 test.getName(),
@@ -62,7 +64,8 @@ final class PostgresServerIT {
               AgentContainer.DATA,
               AgentContainer.TEMPLATE,
               AgentContainer.PASSWORDS,
-              REPORT);
+              REPORT,
+              NAMES);
       return new Results(container.read(REPORT), answer.errors());
     }
   }

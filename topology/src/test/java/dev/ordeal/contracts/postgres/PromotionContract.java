@@ -113,6 +113,25 @@ public interface PromotionContract extends ServerFixture {
     });
   }
 
+  /** After the crash, recovery selects the placeholder of timeline 2. */
+  @Test
+  default void a_standby_can_be_started_after_a_crash_in_a_promotion_that_skips_a_timeline() {
+    at(place -> {
+      Node two = Cluster.replicaLeftAlone(place);
+      two.postgres().inspect();
+      Mailbox<Throwable> failure = place.world().mailbox();
+      two.startPromotion(
+          place.world().group("agent"),
+          () -> failure.put(catchThrowable(() -> two.postgres().promote(3))));
+      two.crash();
+      assertThat(failure.take(LIMIT)).get().isInstanceOf(PortFailure.Unavailable.class);
+
+      place.until(() -> two.postgres().process().isEmpty());
+      two.postgres().startAsReplica(Optional.empty(), LIMIT);
+      assertThat(two.hasHistoryOf(2)).isFalse();
+    });
+  }
+
   @Test
   default void the_other_nodes_follow_the_new_primary_to_its_timeline() {
     at(place -> {

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 public final class RealServers
     implements PostgresContract,
         FilesContract,
+        HistoryContract,
         StallContract,
         UserSessionsContract,
         WalPositionContract {

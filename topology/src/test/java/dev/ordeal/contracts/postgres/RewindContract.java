@@ -8,7 +8,6 @@ import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
-import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -238,21 +237,6 @@ interface RewindContract extends ServerFixture {
   }
 
   @Test
-  default void a_running_replica_replaces_a_reserved_timeline_with_that_of_its_new_leader() {
-    at(place -> {
-      Cluster.primaryOfTwo(place).postgres().stop(StopMode.FAST, LIMIT);
-      RealNode three = (RealNode) place.three();
-      three.postgres().configure(place.archiving());
-      Files.writeString(three.data().resolve("pg_wal/00000002.history"), TimelineFiles.RESERVED);
-      place.two().postgres().promote(2);
-      Cluster.writes(place.two(), 1);
-      place.until(() -> follows(three, place.two()));
-      Cluster.catchesUp(place, three, place.two());
-      assertThat(three.rows()).containsExactly(1L);
-    });
-  }
-
-  @Test
   default void a_running_replica_removes_an_incomplete_segment_and_can_be_promoted() {
     promotesAfterRemovingIncompleteSegment(_ -> {});
   }
@@ -294,38 +278,6 @@ interface RewindContract extends ServerFixture {
           .isInstanceOf(PortFailure.Unavailable.class)
           .hasMessageContaining("the control file cannot be read");
     });
-  }
-
-  /** Recovery that is not asleep could still fetch a history with its old settings. */
-  @Test
-  default void a_reserved_timeline_is_kept_until_recovery_has_no_source() {
-    at(place -> {
-      Node one = Cluster.primaryOfTwo(place);
-      RealNode three = (RealNode) place.three();
-      three.run("select pg_wal_replay_pause()");
-      Cluster.writes(one, 1);
-      Files.writeString(three.data().resolve("pg_wal/00000002.history"), TimelineFiles.RESERVED);
-      assertThatThrownBy(() -> three.postgres().follow(Optional.of(place.two().upstream())))
-          .isInstanceOf(PortFailure.Unavailable.class)
-          .hasMessageContaining("still replaying");
-      assertThat(three.hasHistoryOf(2)).isTrue();
-
-      three.run("select pg_wal_replay_resume()");
-      place.until(() -> follows(three, one));
-      assertThat(three.hasHistoryOf(2)).isFalse();
-      Cluster.catchesUp(place, three, one);
-    });
-  }
-
-  /** One call waits only briefly for replay; the agent repeats it in each cycle. */
-  private static boolean follows(Node replica, Node source) {
-    try {
-      replica.postgres().follow(Optional.of(source.upstream()));
-      return true;
-    } catch (PortFailure.Unavailable e) {
-      assertThat(e).hasMessageContaining("still replaying");
-      return false;
-    }
   }
 
   private static void fillSegments(RealNode primary) {

@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
 import dev.ordeal.agent.postgres.storage.WalEnd;
 import dev.ordeal.agent.postgres.storage.WrittenTimeline;
@@ -47,8 +48,11 @@ public final class Divergence {
     }
   }
 
-  /** Refuses a rewind of the stopped server that would keep diverged data. */
-  public static void requireRewindable(ServerComponents parts, Upstream source) {
+  /**
+   * Completes the history files that pg_rewind reads, and refuses a rewind of the stopped server
+   * that would keep diverged data.
+   */
+  public static void prepareRewind(ServerComponents parts, Upstream source) {
     try {
       int timeline =
           parts
@@ -56,10 +60,11 @@ public final class Divergence {
               .control()
               .map(ControlData::latestTimeline)
               .orElseThrow(() -> new IOException("the control file cannot be read"));
-      if (TimelineFork.misleadsRewind(
-          timeline,
-          parts.directory().timelineFiles().history(timeline),
-          parts.upstream().timelines(source))) {
+      TimelineFiles files = parts.directory().timelineFiles();
+      TimelineFork.There there = parts.upstream().timelines(source);
+      files.skipped().repair(timeline);
+      files.skipped().restoreAncestors(there.history());
+      if (TimelineFork.misleadsRewind(timeline, files.history(timeline), there)) {
         throw new PortFailure.Refused(
             "pg_rewind cannot find the point of divergence from "
                 + source.name()

@@ -4,7 +4,6 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
-import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.world.Moment;
 import java.sql.SQLException;
@@ -23,9 +22,6 @@ import java.util.function.Supplier;
  */
 public final class ReplicaStreaming {
   private static final Duration RECEIVER_STOP_LIMIT = Duration.ofSeconds(10);
-
-  /** {@link #follow} blocks the cycle, so it waits only briefly; the next cycle tries again. */
-  private static final Duration REPLAY_LIMIT = Duration.ofSeconds(1);
 
   /** The state of recovery that the removal of an upstream waits for. */
   private enum Replay {
@@ -55,17 +51,10 @@ public final class ReplicaStreaming {
    * disk, the new upstream is not recorded, so that the change is retried.
    */
   public void follow(Optional<Upstream> source) {
-    TimelineFiles files = parts.directory().timelineFiles();
     inspection
         .last()
         .flatMap(server -> server.wal().timeline())
-        .filter(files::hasReservedTimelines)
-        .ifPresent(timeline ->
-            withoutArchive(() -> {
-              Server.Wal end = removeUpstream(REPLAY_LIMIT, Replay.COMPLETE);
-              files.removeReservedTimelines(timeline);
-              return end;
-            }));
+        .ifPresent(timeline -> parts.directory().timelineFiles().skipped().repair(timeline));
     Optional<Upstream> before = parts.configuration().upstream();
     parts.configuration().streamFrom(source);
     try {

@@ -1,8 +1,14 @@
 package dev.ordeal.agent.postgres.control;
 
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.StopMode;
+import dev.ordeal.agent.postgres.process.FileFailure;
+import dev.ordeal.agent.postgres.storage.TimelineFiles;
+import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Promotes a running replica.
@@ -13,10 +19,24 @@ import java.util.Optional;
 public final class ServerPromotion {
   private final ServerComponents parts;
   private final ServerInspection inspection;
+  private final ServerStop stop;
+  private final PromotionTarget target;
 
-  public ServerPromotion(ServerComponents parts, ServerInspection inspection) {
-    this.parts = parts;
-    this.inspection = inspection;
+  public ServerPromotion(ServerOperations operations) {
+    this.parts = operations.parts();
+    this.inspection = operations.inspection();
+    this.stop = operations.stop();
+    this.target = new PromotionTarget(operations);
+  }
+
+  /** The work that may take long; {@link #promote} or {@link #abandon} ends it. */
+  public void prepare() {
+    target.prepare();
+  }
+
+  /** The server remains a standby. */
+  public void abandon() {
+    target.release();
   }
 
   /**
@@ -29,20 +49,59 @@ public final class ServerPromotion {
     int ownTimeline =
         inspection.last().flatMap(server -> server.wal().timeline()).orElse(timeline - 1);
     parts.directory().releaseReserveIfFull();
-    parts.directory().timelineFiles().reserveTimelines(ownTimeline, timeline);
+    boolean skips = skipTimelines(ownTimeline, timeline);
+    long starts = parts.state().starts();
     try {
       awaitEndOfRecovery();
     } catch (SQLException e) {
       parts.directory().removePromoteSignal();
+      if (skips && starts == parts.state().starts()) {
+        endUnlessPromoted();
+      }
       throw new PortFailure.Unavailable("could not promote PostgreSQL: " + e.getMessage(), e);
     } finally {
       inspection.promotionRequested();
     }
+    target.putBack();
+    target.release();
     parts.configuration().streamFrom(Optional.empty());
     try {
       parts.configuration().write(false);
     } catch (PortFailure e) {
       throw new PortFailure.Unavailable("promoted, but " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * The archiver takes history files first, in ascending order, and passes over none. So no segment
+   * of the new timeline is archived while recovery could stop at a gap before it.
+   *
+   * @return whether a number is skipped
+   */
+  private boolean skipTimelines(int ownTimeline, int claimed) {
+    SortedMap<Integer, String> setAside = target.setAside();
+    int next = setAside.isEmpty() ? claimed : Math.max(claimed, setAside.lastKey() + 1);
+    TimelineFiles files = parts.directory().timelineFiles();
+    files.skipped().reserve(ownTimeline, next);
+    try {
+      for (int skipped = ownTimeline + 1; files.folder().hasHistory(skipped); skipped++) {
+        if (!setAside.containsKey(skipped)) {
+          files.folder().queueHistory(skipped);
+        }
+      }
+    } catch (IOException e) {
+      throw FileFailure.of("update the archive status of a skipped timeline", e);
+    }
+    return next > ownTimeline + 1;
+  }
+
+  /**
+   * A server that has restarted its processes aims at the last placeholder forever. And one that is
+   * still being promoted would take a claimed number once the placeholders are removed.
+   */
+  private void endUnlessPromoted() {
+    if (parts.postmaster().isAlive() && parts.directory().hasStandbySignal()) {
+      stop.halt(StopMode.IMMEDIATE, Duration.ZERO);
     }
   }
 

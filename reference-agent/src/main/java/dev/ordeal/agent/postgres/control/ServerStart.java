@@ -30,16 +30,12 @@ public final class ServerStart {
   public void asReplica(Optional<Upstream> source, Duration limit) {
     requireStopped();
     parts.configuration().streamFrom(source);
+    parts.directory().installSlotCopies();
+    Runnable start = () -> start(true, limit);
     parts
         .directory()
         .control()
-        .ifPresent(control ->
-            parts
-                .directory()
-                .timelineFiles()
-                .removeForkedTimelines(control.latestTimeline(), control.position()));
-    parts.directory().installSlotCopies();
-    start(true, limit);
+        .ifPresentOrElse(control -> new StandbyStart(parts, reload, control).run(start), start);
   }
 
   /**

@@ -41,4 +41,7 @@ public interface ServerTools {
 
   /** The port to the logical slots. */
   LogicalSlotAccess logicalSlots();
+
+  /** The archive as this node reaches it. */
+  WalArchive archive();
 }

@@ -128,6 +128,7 @@ final class ArchiveBacklog {
       if (abandoned.isPresent()) {
         waiting.skipFrom(abandoned.get());
       }
+      waiting.skipPlaceholders();
       Path parent = saved.data().resolveSibling(".");
       archiveInPlace(waiting.fitInto(parent) ? DELAY_OF_REJOIN : ArchiveCommand.LIMIT);
       if (waiting.isAny() && !waiting.fitInto(parent)) {
@@ -197,8 +198,20 @@ final class ArchiveBacklog {
           return;
         }
       }
+      giveUpRefusedHistory();
     } catch (IOException | PortFailure e) {
       LOG.warn("could not archive the WAL in {}: {}", saved.data(), e.getMessage());
+    }
+  }
+
+  /** The archive may have them from a later primary, which adds those that it lacks. */
+  private synchronized void giveUpRefusedHistory() throws IOException {
+    List<String> names = saved.names();
+    if (names.stream().allMatch(UnarchivedSegments::isHistory)) {
+      for (String name : names) {
+        saved.release(name);
+        LOG.info("leaving {} to the primary", name);
+      }
     }
   }
 

@@ -19,8 +19,10 @@ import dev.ordeal.agent.postgres.slots.SlotQuery;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.TimelineFork;
 import dev.ordeal.world.World;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,8 +72,9 @@ record JdbcQueries(
           + " AND application_name = 'Patroni heartbeat' AND query = 'CHECKPOINT'";
 
   private static final String HISTORY =
-      "SELECT pg_read_file('pg_wal/' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)"
-          + " || '.history', 0, 1000000, true)";
+      "SELECT encode(pg_read_binary_file('pg_wal/'"
+          + " || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)"
+          + " || '.history', 0, 1000000, true), 'hex')";
 
   @Override
   public ServerAnswer status(Session session) throws SQLException {
@@ -212,7 +215,9 @@ record JdbcQueries(
 
   @Override
   public List<HistoryLine> timelineHistory() throws SQLException {
-    return TimelineFork.parse(sessions.work().text(HISTORY));
+    // The reason in a line may name a restore point, in any encoding.
+    byte[] file = HexFormat.of().parseHex(sessions.work().text(HISTORY));
+    return TimelineFork.parse(new String(file, StandardCharsets.UTF_8));
   }
 
   @Override

@@ -6,7 +6,9 @@ import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.control.ServerOperations;
 import dev.ordeal.agent.postgres.control.ServerTools;
+import dev.ordeal.agent.postgres.control.WalArchive;
 import dev.ordeal.agent.postgres.creation.BootstrapProcedure;
+import dev.ordeal.agent.postgres.creation.LocalWalArchive;
 import dev.ordeal.agent.postgres.creation.ReplicaCreation;
 import dev.ordeal.agent.postgres.creation.ServerInstallation;
 import dev.ordeal.agent.postgres.slots.LogicalSlotAccess;
@@ -99,6 +101,11 @@ final class LocalTools implements ServerTools {
         .ifPresent(end ->
             ArchiveCommand.run(
                 archiveCommand(), installation.directory().path(), end.checkpointSegment()));
+  }
+
+  @Override
+  public WalArchive archive() {
+    return new LocalWalArchive(installation.settings(), parts.configuration());
   }
 
   private String archiveCommand() {

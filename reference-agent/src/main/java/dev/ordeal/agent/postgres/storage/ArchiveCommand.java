@@ -26,20 +26,36 @@ public final class ArchiveCommand {
 
   /** As {@link #run(String, Path, String)}, for a file in any folder. */
   public static void run(String command, Path directory, Path segment, Duration idleLimit) {
-    String inDirectory = "cd \"$0\" || exit 1\n" + expand(command, segment);
-    PostgresTool.work(List.of("sh", "-c", inDirectory, directory.toString()), Map.of())
+    PostgresTool.work(inDirectory(directory, expand(command, segment)), Map.of())
         .idleLimit(idleLimit)
         .runOrFail();
   }
 
+  /**
+   * Runs {@code archive_command} or {@code restore_command}, whose failure may be the expected
+   * answer, so that its output is not logged.
+   */
+  public static boolean succeeds(String command, Path directory, Path path, String name) {
+    return PostgresTool.run(inDirectory(directory, expand(command, path, name)), Map.of(), LIMIT)
+        .ok();
+  }
+
+  private static List<String> inDirectory(Path directory, String command) {
+    return List.of("sh", "-c", "cd \"$0\" || exit 1\n" + command, directory.toString());
+  }
+
   /** Replaces {@code %p}, {@code %f} and {@code %%} as PostgreSQL does. */
   static String expand(String command, Path segment) {
+    return expand(command, segment, String.valueOf(segment.getFileName()));
+  }
+
+  private static String expand(String command, Path path, String name) {
     return Pattern.compile("%[pf%]")
         .matcher(command)
         .replaceAll(placeholder ->
             switch (placeholder.group()) {
-              case "%p" -> Matcher.quoteReplacement(segment.toString());
-              case "%f" -> Matcher.quoteReplacement(String.valueOf(segment.getFileName()));
+              case "%p" -> Matcher.quoteReplacement(path.toString());
+              case "%f" -> Matcher.quoteReplacement(name);
               default -> "%";
             });
   }

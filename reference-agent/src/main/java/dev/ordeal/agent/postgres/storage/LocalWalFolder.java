@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -17,8 +20,28 @@ import java.util.stream.Stream;
  * @param folder {@code pg_wal}
  */
 public record LocalWalFolder(Path folder) implements WalFolder {
+  private static final String READY = ".ready";
+  private static final String DONE = ".done";
+
   Path historyFile(int timeline) {
     return folder.resolve(String.format(Locale.ROOT, "%08X.history", timeline));
+  }
+
+  private Path status(int timeline, String suffix) {
+    return folder.resolve("archive_status").resolve(historyFile(timeline).getFileName() + suffix);
+  }
+
+  @Override
+  public SortedSet<Integer> histories() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .map(file -> String.valueOf(file.getFileName()))
+          .filter(name -> name.matches(WalSegmentName.HISTORY_PATTERN))
+          .map(WalSegmentName::timeline)
+          .collect(Collectors.toCollection(TreeSet::new));
+    } catch (NoSuchFileException e) {
+      return new TreeSet<>();
+    }
   }
 
   @Override
@@ -45,7 +68,27 @@ public record LocalWalFolder(Path folder) implements WalFolder {
 
   @Override
   public void deleteHistory(int timeline) throws IOException {
-    Files.delete(historyFile(timeline));
+    Files.deleteIfExists(status(timeline, READY));
+    Files.deleteIfExists(status(timeline, DONE));
+    Files.deleteIfExists(historyFile(timeline));
+  }
+
+  @Override
+  public void queueHistory(int timeline) throws IOException {
+    Files.deleteIfExists(status(timeline, DONE));
+    Files.write(status(timeline, READY), new byte[0]);
+  }
+
+  @Override
+  public boolean isHistoryQueued(int timeline) {
+    return !Files.notExists(status(timeline, READY));
+  }
+
+  @Override
+  public void dequeueHistory(int timeline) throws IOException {
+    if (Files.deleteIfExists(status(timeline, READY))) {
+      Files.write(status(timeline, DONE), new byte[0]);
+    }
   }
 
   @Override

@@ -28,12 +28,11 @@ public record PartialSegments(Path walDirectory) {
   /** Incomplete segments whose bytes are all in another segment, so that they can be removed. */
   public List<Path> find() {
     List<Path> partial = new ArrayList<>();
-    try (Stream<Path> files = Files.list(walDirectory)) {
-      for (Path file : files.sorted().toList()) {
-        String name = String.valueOf(file.getFileName());
-        if (name.matches("[0-9A-F]{8}\\.history")) {
-          firstIncomplete(WalSegmentName.timeline(name), file).ifPresent(partial::add);
-        }
+    var folder = new LocalWalFolder(walDirectory);
+    try {
+      for (int timeline : folder.histories()) {
+        firstIncomplete(timeline, new TimelineFiles(folder).history(timeline))
+            .ifPresent(partial::add);
       }
     } catch (IOException e) {
       throw FileFailure.of("read " + walDirectory, e);
@@ -55,8 +54,7 @@ public record PartialSegments(Path walDirectory) {
   }
 
   /** The first segment of {@code timeline} if it ends before the fork. */
-  private Optional<Path> firstIncomplete(int timeline, Path history) throws IOException {
-    List<HistoryLine> lines = TimelineFork.parse(Files.readString(history));
+  private Optional<Path> firstIncomplete(int timeline, List<HistoryLine> lines) throws IOException {
     if (lines.isEmpty()) {
       return Optional.empty();
     }

@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Reads and changes the history files of timelines. */
+/** Reads the history files of timelines, and removes those that a standby cannot follow. */
 public record TimelineFiles(WalFolder folder) {
-  /** The history file of a number that is only reserved. */
-  public static final String RESERVED = "# promoted to by another node, see the key history\n";
+  public SkippedTimelines skipped() {
+    return new SkippedTimelines(folder);
+  }
 
   /** Where the ancestors of {@code timeline} ended; empty without a history file. */
   public List<HistoryLine> history(int timeline) throws IOException {
@@ -27,7 +30,7 @@ public record TimelineFiles(WalFolder folder) {
 
   /**
    * The newer timelines that recovery can find, oldest first: PostgreSQL stops at the first number
-   * without a history file. Numbers that are only reserved are omitted.
+   * without a history file. Placeholders are omitted.
    */
   List<Integer> after(int timeline) throws IOException {
     List<Integer> later = new ArrayList<>();
@@ -54,82 +57,67 @@ public record TimelineFiles(WalFolder folder) {
   }
 
   /**
-   * Makes a promotion choose timeline {@code next} by reserving the numbers in between. The history
-   * files have no entries, so PostgreSQL treats none of them as a child of the current timeline.
+   * The newest history files, as far as WAL that ends at {@code end} does not lead to their
+   * timelines: they fork from it earlier, or begin later. Placeholders are omitted.
    */
-  public void reserveTimelines(int ownTimeline, int next) {
-    for (int taken = ownTimeline + 1; taken < next; taken++) {
-      try {
-        if (!folder.hasHistory(taken)) {
-          // No fsync: nothing may block between the last check of the leader key and the promotion.
-          folder.writeHistory(taken, RESERVED);
-        }
-      } catch (IOException e) {
-        throw FileFailure.of("write the history file of timeline " + taken, e);
-      }
-    }
-  }
-
-  /** Whether {@link #removeReservedTimelines} has anything to remove. */
-  public boolean hasReservedTimelines(int ownTimeline) {
-    try {
-      return isObsolete(newest(ownTimeline), ownTimeline, TimelineFiles::isReservation);
-    } catch (IOException e) {
-      throw FileFailure.of("read a timeline history file", e);
-    }
+  public SortedMap<Integer, String> unreached(int ownTimeline, Lsn end) throws IOException {
+    SortedMap<Integer, String> files =
+        newest(
+            ownTimeline,
+            file ->
+                !includes(file, ownTimeline, end)
+                    || TimelineFork.parse(file).getLast().at().compareTo(end) > 0);
+    files.values().removeIf(SkippedTimelines::isPlaceholder);
+    return files;
   }
 
   /**
-   * Removes the files of {@link #reserveTimelines} beyond {@code ownTimeline} after a promotion
-   * that did not happen: a replica does not fetch a history file that it already has. Recovery must
-   * have no source: a newer history that it fetches meanwhile would lie beyond a gap.
-   */
-  public void removeReservedTimelines(int ownTimeline) {
-    remove(ownTimeline, TimelineFiles::isReservation);
-  }
-
-  /**
-   * As {@link #removeReservedTimelines}, and removes the histories of timelines that forked from
-   * {@code ownTimeline} before {@code end}, or from one of its ancestors. A starting replica
-   * selects the newest known timeline and refuses to start if its own WAL is past the fork. The
-   * leader sends the history of its timeline again.
+   * The newest history files, as far as they are placeholders, or their timelines forked from
+   * {@code ownTimeline} before {@code end}, or from one of its ancestors.
    *
    * @param end end of the consistent WAL on this member
    */
-  public void removeForkedTimelines(int ownTimeline, Lsn end) {
-    remove(ownTimeline, file -> !includes(file, ownTimeline, end));
-  }
-
-  /** A power loss may have emptied the file. A real history has at least one entry. */
-  private static boolean isReservation(String history) {
-    return TimelineFork.parse(history).isEmpty();
+  public SortedMap<Integer, String> forked(int ownTimeline, Lsn end) throws IOException {
+    return newest(ownTimeline, file -> !includes(file, ownTimeline, end));
   }
 
   /**
-   * Removes only the newest files. A gap would hide the timelines above it from recovery, with the
-   * commits that this standby has received on them.
+   * Removes the {@link #forked} files, and returns whether there was one. The leader sends the
+   * history of its timeline again.
    */
-  private void remove(int ownTimeline, Predicate<String> obsolete) {
+  public boolean removeForkedTimelines(int ownTimeline, Lsn end) {
     try {
-      for (int last = newest(ownTimeline); isObsolete(last, ownTimeline, obsolete); last--) {
-        folder.deleteHistory(last);
-      }
+      SortedMap<Integer, String> forked = forked(ownTimeline, end);
+      remove(forked);
+      return !forked.isEmpty();
     } catch (IOException e) {
       throw FileFailure.of("remove a timeline history file", e);
     }
   }
 
-  private boolean isObsolete(int timeline, int ownTimeline, Predicate<String> obsolete)
-      throws IOException {
-    return timeline > ownTimeline && folder.history(timeline).filter(obsolete).isPresent();
+  /** Removes files by timeline, after taking from them what placeholders of ancestors lack. */
+  public void remove(SortedMap<Integer, String> histories) throws IOException {
+    for (var each : histories.reversed().entrySet()) {
+      skipped().restoreAncestors(TimelineFork.parse(each.getValue()));
+      folder.deleteHistory(each.getKey());
+    }
   }
 
-  private int newest(int ownTimeline) {
-    int newest = ownTimeline;
-    while (folder.hasHistory(newest + 1)) {
-      newest++;
+  /**
+   * The newest files, as far as all of them match. Removing an older one would hide the timelines
+   * above it from recovery, with the commits that this standby has received on them.
+   */
+  private SortedMap<Integer, String> newest(int ownTimeline, Predicate<String> matches)
+      throws IOException {
+    SortedMap<Integer, String> files = new TreeMap<>();
+    for (int timeline : folder.histories().tailSet(ownTimeline + 1).reversed()) {
+      Optional<String> file = folder.history(timeline).filter(matches);
+      if (file.isEmpty()) {
+        break;
+      }
+      files.put(timeline, file.get());
     }
-    return newest;
+    return files;
   }
 
   private static boolean includes(String history, int ownTimeline, Lsn end) {

@@ -45,6 +45,13 @@ public record UnarchivedSegments(Path data) {
         .toList();
   }
 
+  /** The newest segment that is marked as archived. */
+  public Optional<String> lastDone() throws IOException {
+    return list(status("")).reversed().stream()
+        .filter(name -> name.matches(WalSegmentName.PATTERN + "(\\.partial)?\\" + DONE))
+        .findFirst();
+  }
+
   public Path file(String name) {
     return data.resolve("pg_wal").resolve(name);
   }
@@ -60,6 +67,20 @@ public record UnarchivedSegments(Path data) {
         markDone(name);
       }
     }
+  }
+
+  /** Marks placeholders as done: only a primary knows that they are right. */
+  public void skipPlaceholders() throws IOException {
+    var files = new TimelineFiles(new LocalWalFolder(file("")));
+    for (String name : names()) {
+      if (isHistory(name) && files.history(WalSegmentName.timeline(name)).isEmpty()) {
+        markDone(name);
+      }
+    }
+  }
+
+  public static boolean isHistory(String name) {
+    return name.matches(WalSegmentName.HISTORY_PATTERN);
   }
 
   /**

@@ -4,11 +4,15 @@ import dev.ordeal.names.Lsn;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /** The port to {@code pg_wal}. A file that cannot be read is an error, not a missing file. */
 public interface WalFolder {
   /** Whether {@code timeline} may have a history file; reads none. */
   boolean hasHistory(int timeline);
+
+  /** The timelines that have a history file. */
+  SortedSet<Integer> histories() throws IOException;
 
   /** The history file of {@code timeline}; empty if there is none. */
   Optional<String> history(int timeline) throws IOException;
@@ -16,7 +20,17 @@ public interface WalFolder {
   /** Writes a history file without waiting for the disk. */
   void writeHistory(int timeline, String text) throws IOException;
 
+  /** Deletes a history file and its archive status. */
   void deleteHistory(int timeline) throws IOException;
+
+  /** Hands a history file to the server's archiver, without waiting for the disk. */
+  void queueHistory(int timeline) throws IOException;
+
+  /** Whether the file may still wait for the archiver. */
+  boolean isHistoryQueued(int timeline);
+
+  /** Marks the file as archived, if it is queued. */
+  void dequeueHistory(int timeline) throws IOException;
 
   /** Whether there is a segment of one of {@code timelines}. */
   boolean hasSegmentOf(List<Integer> timelines) throws IOException;

@@ -8,6 +8,8 @@ final class WalSegmentName {
   /** A complete segment. */
   static final String PATTERN = "[0-9A-F]{24}";
 
+  static final String HISTORY_PATTERN = "[0-9A-F]{8}\\.history";
+
   private static final int TIMELINE_DIGITS = 8;
 
   private WalSegmentName() {}

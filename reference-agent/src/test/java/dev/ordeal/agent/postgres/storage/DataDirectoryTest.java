@@ -85,7 +85,7 @@ class DataDirectoryTest {
   void a_reservation_that_a_power_loss_has_emptied_is_removed(int zeros) throws IOException {
     Path reserved = folder.resolve("pg_wal/00000005.history");
     Files.write(reserved, new byte[zeros]);
-    directory.timelineFiles().removeReservedTimelines(4);
+    directory.timelineFiles().skipped().repair(4);
     assertThat(histories()).isEmpty();
     Files.write(reserved, new byte[zeros]);
     directory.timelineFiles().removeForkedTimelines(4, new Lsn(1));
@@ -108,13 +108,13 @@ class DataDirectoryTest {
 
   @Test
   void the_next_timeline_needs_no_reservation() throws IOException {
-    directory.timelineFiles().reserveTimelines(4, 5);
+    directory.timelineFiles().skipped().reserve(4, 5);
     assertThat(histories()).isEmpty();
   }
 
   @Test
   void timelines_in_between_are_reserved_by_history_files_without_entries() throws IOException {
-    directory.timelineFiles().reserveTimelines(9, 12);
+    directory.timelineFiles().skipped().reserve(9, 12);
     assertThat(histories()).containsExactly("0000000A.history", "0000000B.history");
     assertThat(Files.readAllLines(folder.resolve("pg_wal/0000000A.history")))
         .allMatch(line -> line.startsWith("#"));
@@ -124,16 +124,16 @@ class DataDirectoryTest {
   void an_existing_history_file_is_not_changed() throws IOException {
     Path existing = folder.resolve("pg_wal/00000005.history");
     Files.writeString(existing, "4\t0/3000000\tno recovery target specified\n");
-    directory.timelineFiles().reserveTimelines(4, 7);
-    directory.timelineFiles().removeReservedTimelines(4);
+    directory.timelineFiles().skipped().reserve(4, 7);
+    directory.timelineFiles().skipped().repair(4);
     assertThat(histories()).containsExactly("00000005.history");
     assertThat(Files.readString(existing)).startsWith("4\t0/3000000");
   }
 
   @Test
   void a_replica_keeps_the_reservations_before_its_own_timeline() throws IOException {
-    directory.timelineFiles().reserveTimelines(1, 4);
-    directory.timelineFiles().removeReservedTimelines(2);
+    directory.timelineFiles().skipped().reserve(1, 4);
+    directory.timelineFiles().skipped().repair(2);
     assertThat(histories()).containsExactly("00000002.history");
   }
 
@@ -167,22 +167,31 @@ class DataDirectoryTest {
   }
 
   @Test
-  void a_reservation_needs_no_removal_once_a_newer_history_has_arrived() throws IOException {
-    directory.timelineFiles().reserveTimelines(1, 3);
-    assertThat(directory.timelineFiles().hasReservedTimelines(1)).isTrue();
+  void a_gap_below_the_newest_history_is_closed() throws IOException {
     Files.writeString(folder.resolve("pg_wal/00000003.history"), "1\t0/3000000\n");
-    assertThat(directory.timelineFiles().hasReservedTimelines(1)).isFalse();
+    directory.timelineFiles().skipped().repair(1);
+    assertThat(histories()).containsExactly("00000002.history", "00000003.history");
+  }
+
+  @Test
+  void the_placeholder_of_an_ancestor_becomes_the_file_that_postgresql_wrote() throws IOException {
+    String third = "1\t0/3000000\tone\n\n2\t0/4000000\ttwo\n";
+    directory.timelineFiles().skipped().reserve(2, 5);
+    Files.writeString(folder.resolve("pg_wal/00000005.history"), third + "\n3\t0/5000000\tx\n");
+    directory.timelineFiles().skipped().repair(2);
+    assertThat(folder.resolve("pg_wal/00000003.history")).hasContent(third);
+    assertThat(folder.resolve("pg_wal/00000004.history")).hasContent(SkippedTimelines.PLACEHOLDER);
   }
 
   /** Recovery looks for the newest timeline only up to the first missing file. */
   @ParameterizedTest
-  @ValueSource(strings = {TimelineFiles.RESERVED, "1 0/3000000", "1 0/3000000\n2 0/3800000"})
+  @ValueSource(strings = {SkippedTimelines.PLACEHOLDER, "1 0/3000000", "1 0/3000000\n2 0/3800000"})
   void no_history_below_a_timeline_that_continues_the_wal_is_removed(String skipped)
       throws IOException {
     Files.writeString(folder.resolve("pg_wal/00000003.history"), skipped);
     Files.writeString(folder.resolve("pg_wal/00000004.history"), "1\t0/3000000\n2\t0/5000000\n");
     Files.writeString(folder.resolve("pg_wal/00000005.history"), skipped);
-    directory.timelineFiles().removeReservedTimelines(2);
+    directory.timelineFiles().skipped().repair(2);
     directory.timelineFiles().removeForkedTimelines(2, new Lsn(0x4000000));
     assertThat(histories()).containsExactly("00000003.history", "00000004.history");
   }

@@ -3,6 +3,7 @@ package dev.ordeal.agent.postgres.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -43,6 +44,16 @@ class PartialSegmentsTest {
 
   private void receive(int received) throws IOException {
     Files.write(walDirectory.resolve(NEW), segment(received));
+  }
+
+  @Test
+  void the_name_of_a_restore_point_may_have_any_encoding() throws IOException {
+    Files.writeString(
+        walDirectory.resolve("00000003.history"),
+        "2\t0/1C433D0\tat restore point \"caf\u00e9\"\n",
+        StandardCharsets.ISO_8859_1);
+    receive(0);
+    assertThat(new PartialSegments(walDirectory).remove()).containsExactly(NEW);
   }
 
   @ParameterizedTest

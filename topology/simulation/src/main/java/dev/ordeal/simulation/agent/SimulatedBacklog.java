@@ -3,8 +3,10 @@ package dev.ordeal.simulation.agent;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.creation.AbandonedTimelines;
+import dev.ordeal.agent.postgres.storage.SkippedTimelines;
 import dev.ordeal.environment.WalChain;
 import dev.ordeal.simulation.postgres.ArchiveQueue;
+import dev.ordeal.simulation.postgres.SimulatedArchive;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,7 +38,10 @@ final class SimulatedBacklog {
         source.flatMap(leader -> AbandonedTimelines.first(parts, leader)).orElse(Integer.MAX_VALUE);
     for (String name : ready.names()) {
       if (WalChain.timelineOf(name) < abandoned) {
-        ready.get(name).ifPresent(content -> server.unarchived().add(name, content));
+        ready
+            .get(name)
+            .filter(content -> !content.equals(SkippedTimelines.PLACEHOLDER))
+            .ifPresent(content -> server.unarchived().add(name, content));
       }
       ready.remove(name);
     }
@@ -55,7 +60,10 @@ final class SimulatedBacklog {
     while (!saved.names().isEmpty()) {
       parts.world().sleep(PAUSE);
       for (String name : saved.names()) {
-        server.archive().reach(parts.world()).ifPresent(archive -> saved.send(name, archive));
+        Optional<SimulatedArchive> archive = server.archive().reach(parts.world());
+        if (archive.isPresent() && !saved.send(name, archive.get()) && name.endsWith(".history")) {
+          saved.remove(name);
+        }
       }
     }
     archiving = false;

@@ -10,6 +10,7 @@ import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.postgres.control.ServerComponents;
 import dev.ordeal.agent.postgres.control.ServerTools;
 import dev.ordeal.agent.postgres.control.UpstreamQueries;
+import dev.ordeal.agent.postgres.control.WalArchive;
 import dev.ordeal.agent.postgres.process.ServerProcess;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.WalFolder;
@@ -77,7 +78,12 @@ public record SimulatedPostgres(
             calls.on(
                 DataFiles.class,
                 new SimulatedDataFiles(
-                    world, server, calls.on(WalFolder.class, server.data().walFolder()), delays)),
+                    world,
+                    server,
+                    calls.on(
+                        WalFolder.class,
+                        decorator.decorate(WalFolder.class, server.data().walFolder())),
+                    delays)),
             new ServerConfiguration(
                 calls.on(
                     ConfigurationWriter.class,
@@ -106,7 +112,10 @@ public record SimulatedPostgres(
                         copies,
                         slots,
                         operations,
-                        new SimulatedBacklog(server, operations.parts()))));
+                        new SimulatedBacklog(server, operations.parts()),
+                        decorator.decorate(
+                            WalArchive.class,
+                            new SimulatedWalArchive(server, operations.parts())))));
     Map<String, InterceptedPort.Interceptor> delayed = new HashMap<>();
     for (String call : DELAYED) {
       delayed.put(

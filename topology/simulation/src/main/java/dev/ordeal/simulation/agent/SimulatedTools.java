@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.ServerOperations;
 import dev.ordeal.agent.postgres.control.ServerTools;
+import dev.ordeal.agent.postgres.control.WalArchive;
 import dev.ordeal.agent.postgres.slots.LogicalSlotAccess;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.simulation.delays.DelaySampler;
@@ -25,7 +26,8 @@ record SimulatedTools(
     SimulatedReplicaCreation copies,
     LogicalSlotAccess logicalSlots,
     ServerOperations operations,
-    SimulatedBacklog backlog)
+    SimulatedBacklog backlog,
+    WalArchive archive)
     implements ServerTools {
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
 

@@ -13,6 +13,13 @@ public final class ArchiveQueue {
           Comparator.comparing((String name) -> !name.endsWith(".history"))
               .thenComparing(Comparator.naturalOrder()));
 
+  private String lastSegment = "";
+
+  /** The last one that was archived; empty before the first. */
+  public String lastSegment() {
+    return lastSegment;
+  }
+
   /** In the order of the archiver: history files first, then the oldest first. */
   public List<String> names() {
     return List.copyOf(files.keySet());
@@ -35,6 +42,7 @@ public final class ArchiveQueue {
     boolean sent = get(name).map(content -> archive.put(name, content)).orElse(true);
     if (sent) {
       remove(name);
+      lastSegment = name.endsWith(".history") ? lastSegment : name;
     }
     return sent;
   }

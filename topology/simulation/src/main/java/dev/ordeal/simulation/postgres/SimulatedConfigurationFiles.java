@@ -73,7 +73,7 @@ public final class SimulatedConfigurationFiles {
   }
 
   /** Whether {@code archive_mode} is on. */
-  boolean archives() {
+  public boolean archives() {
     return parameters.getOrDefault("archive_mode", "off").equals("on");
   }
 

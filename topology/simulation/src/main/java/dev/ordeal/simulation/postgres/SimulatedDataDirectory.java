@@ -83,6 +83,10 @@ public final class SimulatedDataDirectory {
     return ready;
   }
 
+  public Optional<String> history(int timeline) {
+    return walFolder.history(timeline);
+  }
+
   /** Identifies the content of a complete segment by its last record. */
   public String digest(long segment) {
     return wal.at(wal.indexOf((segment + 1) * WriteAheadLog.SEGMENT_BYTES) - 1).toString();

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The history files and segments of a simulated data directory. */
 final class SimulatedWalFolder implements WalFolder {
@@ -65,7 +67,6 @@ final class SimulatedWalFolder implements WalFolder {
     int own = data.timelines.current();
     List<HistoryLine> ancestors = TimelineFork.parse(histories.getOrDefault(newestTimeline(), ""));
     return newestTimeline() > own
-        && !ancestors.isEmpty()
         && ancestors.stream()
             .noneMatch(line -> line.timeline() == own && line.at().bytes() >= position);
   }
@@ -94,11 +95,35 @@ final class SimulatedWalFolder implements WalFolder {
   @Override
   public void writeHistory(int timeline, String text) {
     histories.put(timeline, text);
+    if (isHistoryQueued(timeline)) {
+      queueHistory(timeline);
+    }
   }
 
   @Override
   public void deleteHistory(int timeline) {
     histories.remove(timeline);
+    dequeueHistory(timeline);
+  }
+
+  @Override
+  public SortedSet<Integer> histories() {
+    return new TreeSet<>(histories.keySet());
+  }
+
+  @Override
+  public void queueHistory(int timeline) {
+    history(timeline).ifPresent(text -> data.ready().add(WalChain.historyName(timeline), text));
+  }
+
+  @Override
+  public boolean isHistoryQueued(int timeline) {
+    return data.ready().get(WalChain.historyName(timeline)).isPresent();
+  }
+
+  @Override
+  public void dequeueHistory(int timeline) {
+    data.ready().remove(WalChain.historyName(timeline));
   }
 
   @Override

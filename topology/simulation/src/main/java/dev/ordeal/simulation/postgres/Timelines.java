@@ -1,7 +1,7 @@
 package dev.ordeal.simulation.postgres;
 
 import dev.ordeal.agent.policy.model.HistoryLine;
-import dev.ordeal.agent.postgres.storage.TimelineFiles;
+import dev.ordeal.agent.postgres.storage.SkippedTimelines;
 import dev.ordeal.names.Lsn;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,14 +68,14 @@ public record Timelines(int current, List<HistoryLine> history) {
     return new Timelines(older, history.stream().filter(line -> line.timeline() < older).toList());
   }
 
-  /** The history file of {@code timeline}; a number that was skipped is only reserved. */
+  /** The history file of {@code timeline}; a number that was skipped has a placeholder. */
   String historyFile(int timeline) {
     if (timeline != current && endOf(timeline).isEmpty()) {
-      return TimelineFiles.RESERVED;
+      return SkippedTimelines.PLACEHOLDER;
     }
     return history.stream()
         .filter(line -> line.timeline() < timeline)
         .map(line -> line.timeline() + "\t" + line.at() + "\t" + line.reason() + "\n")
-        .collect(Collectors.joining());
+        .collect(Collectors.joining("\n"));
   }
 }

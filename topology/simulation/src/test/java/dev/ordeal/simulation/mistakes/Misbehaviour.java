@@ -78,6 +78,8 @@ public enum Misbehaviour implements Decorator {
   NEVER_FORGETS_FAILSAFE,
   /** A replica is promoted or started despite a partial segment that hides the end of its WAL. */
   KEEPS_FRAGMENTS,
+  /** The history file of a skipped timeline is not archived. */
+  ARCHIVES_NO_SKIPPED_TIMELINE,
 
   /** New synchronous standbys count as being in effect while the checkpointer is busy. */
   IGNORES_THE_CHECKPOINTER,

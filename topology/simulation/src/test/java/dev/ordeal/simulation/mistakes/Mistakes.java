@@ -9,6 +9,8 @@ import dev.ordeal.agent.postgres.configuration.ConfigurationWriter;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.connection.SyncRepProcess;
 import dev.ordeal.agent.postgres.control.LocalQueries;
+import dev.ordeal.agent.postgres.control.WalArchive;
+import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.agent.store.KeyValueStore;
 import dev.ordeal.agent.zookeeper.ZooKeeperApi;
 import dev.ordeal.environment.plan.ClientRoute;
@@ -60,6 +62,10 @@ final class Mistakes {
           withProxies(plan, "shutdownSessions", false);
       case ConfigurationWriter writer when include(Misbehaviour.LOSES_ACKNOWLEDGED_WRITES) ->
           withLocalCommits(writer);
+      case WalFolder folder when include(Misbehaviour.ARCHIVES_NO_SKIPPED_TIMELINE) ->
+          InterceptedPort.on(WalFolder.class, folder, Map.of("queueHistory", (_, _) -> null));
+      case WalArchive archive when include(Misbehaviour.ARCHIVES_NO_SKIPPED_TIMELINE) ->
+          InterceptedPort.on(WalArchive.class, archive, Map.of("isUsed", (_, _) -> false));
       default -> part;
     };
   }
