@@ -235,7 +235,7 @@ final class ActionExecutor {
       case Action.DemoteCluster(boolean archive) ->
           begin(Job.Kind.DEMOTE, "demote", _ -> work.demoteCluster(me, archive, stopLimit(seen)));
       case Action.Restart(boolean primary, var upstream) -> {
-        pending.restart(false);
+        Optional<Duration> timeout = pending.takeRestart();
         if (primary) {
           seen.lease().id().ifPresent(keeper::guardServer);
         }
@@ -243,6 +243,7 @@ final class ActionExecutor {
             Job.Kind.RESTART,
             "restart",
             restarting -> {
+              restarting.limitStart(timeout);
               if (seen.server().isDown() && !primary) {
                 work.rejoin(seen, upstream);
               } else {

@@ -248,7 +248,7 @@ final class AgentRequests implements Requests {
     while (restarted.take(Duration.ZERO).isPresent()) {
       // Discards outcomes of earlier restarts whose callers have given up.
     }
-    pending.restart(true);
+    pending.restart(timeout);
     wake();
     return restarted
         .take(timeout.orElse(RESTART_LIMIT))

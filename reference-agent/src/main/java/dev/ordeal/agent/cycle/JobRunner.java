@@ -75,6 +75,11 @@ final class JobRunner {
       job = new Job(kind, job.what(), job.since());
     }
 
+    /** Sets {@link Job#startTimeout}. */
+    void limitStart(Optional<Duration> timeout) {
+      job = new Job(job.kind(), job.what(), job.since(), timeout);
+    }
+
     /**
      * Lets the next cycle start at once after a failure, because the server needs other work first.
      */

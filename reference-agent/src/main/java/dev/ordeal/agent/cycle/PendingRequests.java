@@ -2,11 +2,13 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Observation.CopyOf;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Requests to this node that have not been carried out yet. */
 final class PendingRequests {
   private boolean restart;
+  private Optional<Duration> restartTimeout = Optional.empty();
   private boolean restartOfReplica;
   private Optional<CopyOf> reinitialize = Optional.empty();
   private boolean reload;
@@ -24,9 +26,20 @@ final class PendingRequests {
         restart || restartOfReplica, reinitialize, canBootstrap, canRestore, stop);
   }
 
-  synchronized void restart(boolean wanted) {
-    restart = wanted;
-    restartOfReplica &= wanted;
+  /**
+   * @param timeout for the start, instead of {@code primary_start_timeout}
+   */
+  synchronized void restart(Optional<Duration> timeout) {
+    restart = true;
+    restartTimeout = timeout;
+  }
+
+  /** Ends all requests for a restart; returns the timeout of the operator's. */
+  synchronized Optional<Duration> takeRestart() {
+    Optional<Duration> timeout = restartTimeout.filter(_ -> restart);
+    restart = false;
+    restartOfReplica = false;
+    return timeout;
   }
 
   /** Requests a restart that only a replica needs; dropped if the server is promoted first. */

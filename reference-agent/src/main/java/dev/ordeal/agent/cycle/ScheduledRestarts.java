@@ -90,10 +90,16 @@ final class ScheduledRestarts {
       case CONDITIONS_NOT_MET -> drop("its conditions are not satisfied");
       case NOW -> {
         pending.cancel();
-        pending.restart(true);
+        pending.restart(timeout(scheduled.get()));
         wakes.put(new WakeReason.Requested());
       }
     }
+  }
+
+  private static Optional<Duration> timeout(NodeSnapshot.ScheduledRestart restart) {
+    return restart.filters().get("timeout") instanceof Number seconds
+        ? Optional.of(Duration.ofSeconds(seconds.longValue()))
+        : Optional.empty();
   }
 
   private void drop(String why) {

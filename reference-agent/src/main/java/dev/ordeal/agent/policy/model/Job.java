@@ -1,13 +1,21 @@
 package dev.ordeal.agent.policy.model;
 
 import dev.ordeal.world.Moment;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Long work in progress: a clone, a start, a stop.
  *
  * @param what as in Patroni's REST responses, {@code restart} for instance
+ * @param startTimeout replaces {@code primary_start_timeout} for a restart that was requested with
+ *     one
  */
-public record Job(Kind kind, String what, Moment since) {
+public record Job(Kind kind, String what, Moment since, Optional<Duration> startTimeout) {
+  public Job(Kind kind, String what, Moment since) {
+    this(kind, what, since, Optional.empty());
+  }
+
   /**
    * Whether the job only waits for the server to start. That may never end, so newer decisions
    * replace the job.

@@ -4,9 +4,11 @@ import dev.ordeal.agent.policy.election.Eligibility;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Impairment;
+import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.StopMode;
+import java.time.Duration;
 import java.util.Optional;
 
 final class ServerStarting extends Rule {
@@ -50,14 +52,17 @@ final class ServerStarting extends Rule {
 
   /** A server that only refuses the agent's login has started. */
   private static boolean exceedsStartTimeout(Observation seen) {
+    Duration timeout =
+        seen.job()
+            .flatMap(Job::startTimeout)
+            .orElse(seen.settings().failover().primaryStartTimeout());
     return seen.isNamedLeader()
         && !seen.settings().paused()
         && !seen.server().acceptsWrites()
         && seen.memory()
             .server()
             .startedAt()
-            .filter(since ->
-                since.plus(seen.settings().failover().primaryStartTimeout()).isBefore(seen.now()))
+            .filter(since -> since.plus(timeout).isBefore(seen.now()))
             .isPresent();
   }
 }
