@@ -31,17 +31,14 @@ class UserConfigurationsIT {
   private static final String REFERENCE = "reference-agent";
 
   /**
-   * Intended differences: the reference agent has shorter timeouts than PostgreSQL where the
+   * Intended differences: the reference agent has a shorter timeout than PostgreSQL where the
    * configuration sets none, as its README says; and it corrects {@code loop_wait}, as Patroni does
    * in the key that it creates.
    */
   private static final List<String> INTENDED_DIFFERENCES =
       List.of(
           "dynamic loop_wait: 10, by Patroni 5",
-          "setting authentication_timeout: 15, by Patroni 60",
-          "setting wal_receiver_timeout: 10000, by Patroni 60000",
-          "setting wal_retrieve_retry_interval: 500, by Patroni 5000",
-          "setting wal_sender_timeout: 12000, by Patroni 60000");
+          "setting authentication_timeout: 15, by Patroni 60");
 
   @Test
   void mean_the_same_to_both_agents() throws IOException, URISyntaxException {

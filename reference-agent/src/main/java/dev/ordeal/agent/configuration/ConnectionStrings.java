@@ -25,8 +25,16 @@ public final class ConnectionStrings {
   }
 
   /**
-   * Overrides the short {@code wal_sender_timeout} for standbys, with which a base backup that
-   * stalls for a few seconds would start again.
+   * Ends the WAL sender of a standby that has been silent for 12 s, which frees its slot for the
+   * next connection. Set for the whole server, it would also end logical replication clients that
+   * are busy with a large transaction.
+   */
+  public static void endSilentSender(Map<String, String> options) {
+    options.put("options", "-cwal_sender_timeout=12s");
+  }
+
+  /**
+   * Keeps a base backup that stalls for longer than {@code wal_sender_timeout} from starting again.
    */
   public static void waitForCopy(Map<String, String> options) {
     options.put("options", "-cwal_sender_timeout=10min");

@@ -29,19 +29,20 @@ public final class ServerParameters {
           + "# Change the dynamic configuration, or the agent's own file.\n";
 
   /**
-   * Defaults that make a standby stream again soon. With PostgreSQL's own values (its manual,
-   * "Replication" and "Connections and Authentication") it retries only after five seconds, and a
-   * silent connection blocks it for a minute, whether authentication, its receiver or its sender
-   * waits. The three times differ so that the delay shows which of them it was. The last one also
-   * limits the authentication of clients. These lines precede all others, so any configured value
-   * overrides them.
+   * With PostgreSQL's default, a standby's connection that falls silent during authentication
+   * blocks it for a minute. The parameter also limits the authentication of clients. Defaults
+   * precede all other lines, so any configured value overrides them.
    */
-  private static final String RECONNECT_SOON =
+  private static final String DEFAULTS = "authentication_timeout = '15s'\n";
+
+  /**
+   * With PostgreSQL's own values a standby retries only after five seconds, and waits a minute for
+   * a silent sender. On a primary these parameters would apply to logical replication.
+   */
+  private static final String DEFAULTS_OF_STANDBY =
       """
       wal_retrieve_retry_interval = '500ms'
       wal_receiver_timeout = '10s'
-      wal_sender_timeout = '12s'
-      authentication_timeout = '15s'
       """;
 
   /**
@@ -147,7 +148,10 @@ public final class ServerParameters {
    * @param parameters sorted by name
    */
   public static String text(String include, SortedMap<String, String> parameters) {
-    var text = new StringBuilder(DO_NOT_EDIT).append(RECONNECT_SOON);
+    var text = new StringBuilder(DO_NOT_EDIT).append(DEFAULTS);
+    if (parameters.containsKey("primary_conninfo")) {
+      text.append(DEFAULTS_OF_STANDBY);
+    }
     text.append("include ").append(quoted(include)).append("\n\n");
     parameters.forEach(
         (name, value) -> text.append(name).append(" = ").append(quoted(value)).append('\n'));

@@ -73,13 +73,13 @@ class ServerParametersTest {
   void the_agents_defaults_precede_all_configured_values() {
     SortedMap<String, String> parameters =
         inFile(effective(Map.of("Wal_Receiver_Timeout", "3s")), Optional.empty());
+    parameters.put("primary_conninfo", "");
     assertThat(ServerParameters.text("/etc/custom.conf", parameters).lines())
         .filteredOn(line ->
             line.toLowerCase(Locale.ROOT).contains("_timeout") || line.startsWith("include"))
         .containsExactly(
-            "wal_receiver_timeout = '10s'",
-            "wal_sender_timeout = '12s'",
             "authentication_timeout = '15s'",
+            "wal_receiver_timeout = '10s'",
             "include '/etc/custom.conf'",
             "Wal_Receiver_Timeout = '3s'");
   }

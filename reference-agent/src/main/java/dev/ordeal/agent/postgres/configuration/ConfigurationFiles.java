@@ -204,15 +204,26 @@ public final class ConfigurationFiles implements ConfigurationWriter {
 
   private Map<String, String> recovery(DynamicSettings dynamic, Optional<Upstream> upstream) {
     ServerSettings.User user = settings.logins().replication();
+    SortedMap<String, String> options = new TreeMap<>(user.connection());
+    if (upstream.isPresent() && !isConfigured(dynamic, "wal_sender_timeout")) {
+      ConnectionStrings.endSilentSender(options);
+    }
     return RecoveryParameters.of(
         dynamic,
         upstream.map(each ->
             new RecoveryParameters.Source(new HostAndPort(each.host(), each.port()), each.slot())),
-        new ServerUser(Optional.of(user.name()), user.password(), user.connection()),
+        new ServerUser(Optional.of(user.name()), user.password(), options),
         settings.logins().pgpass(),
         upstream.map(each -> each.applicationName(settings.name())).orElse(settings.name()),
         settings.logins().database(),
         majorVersion());
+  }
+
+  private boolean isConfigured(DynamicSettings dynamic, String name) {
+    Path included = folder.custom().map(folder.main()::resolveSibling).orElse(folder.base());
+    return dynamic.postgresql().parameters().keySet().stream().anyMatch(name::equalsIgnoreCase)
+        || IncludedFiles.set(included, name)
+        || IncludedFiles.set(directory.resolve("postgresql.auto.conf"), name);
   }
 
   private int majorVersion() {

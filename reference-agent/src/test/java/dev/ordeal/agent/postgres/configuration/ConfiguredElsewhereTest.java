@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.configuration.DynamicReader;
 import dev.ordeal.agent.configuration.ReadingLocal;
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.Servers;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import java.io.IOException;
@@ -144,5 +145,44 @@ final class ConfiguredElsewhereTest {
     assertThat(settings.command("postgres"))
         .containsExactly(folder.resolve("bin/postgres").toString());
     assertThat(settings.command("initdb")).containsExactly(folder.resolve("bin/mkdb").toString());
+  }
+
+  /** A primary's WAL senders and workers also serve logical replication. */
+  @Test
+  void a_primary_keeps_the_replication_timeouts_of_postgresql() throws IOException {
+    Files.writeString(configurationFolder.resolve("main.conf"), "");
+    configuration.write(false);
+    assertThat(configurationFolder.resolve("main.conf"))
+        .content()
+        .doesNotContain(
+            "wal_sender_timeout", "wal_receiver_timeout", "wal_retrieve_retry_interval");
+  }
+
+  @Test
+  void a_standby_shortens_the_timeouts_of_its_own_connection_unless_they_are_configured()
+      throws IOException {
+    Files.writeString(
+        configurationFolder.resolve("main.conf"),
+        "#wal_sender_timeout = 60s\ninclude_dir 'conf.d'\n");
+    Path more = Files.createDirectory(configurationFolder.resolve("conf.d")).resolve("a.conf");
+    assertThat(ofStandby())
+        .contains("wal_receiver_timeout = '10s'", " options=-cwal_sender_timeout=12s");
+    for (Path file : List.of(more, data("postgresql.auto.conf"))) {
+      Files.writeString(file, " WAL_sender_timeout = 5min\n");
+      assertThat(ofStandby()).doesNotContain("wal_sender_timeout");
+      Files.delete(file);
+    }
+  }
+
+  private String ofStandby() throws IOException {
+    Path main = configurationFolder.resolve("main.conf");
+    new ConfigurationFiles(
+            Servers.in(folder, Servers.by("true", false, Map.of()), main, Optional.empty()))
+        .write(
+            DynamicSettings.DEFAULTS,
+            true,
+            Optional.of(new Upstream("node2", "node2", 5432, Optional.empty())),
+            Optional.empty());
+    return Files.readString(main);
   }
 }
