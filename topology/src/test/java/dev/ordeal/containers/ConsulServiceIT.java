@@ -54,8 +54,8 @@ class ConsulServiceIT {
       NODES.forEach(node -> run(started, node, "bash", "-ec", REGISTER));
       String primary = awaitService(started, first, "primary");
       String replica = awaitService(started, second, "replica");
-      assertThat(primary).contains("['blue', 'west', 'primary', 'master'] True");
-      assertThat(replica).contains("['blue', 'west', 'replica'] True");
+      assertThat(primary).contains("['blue', 'west', 'primary', 'master'] False");
+      assertThat(replica).contains("['blue', 'west', 'replica'] False");
 
       assertThat(
               run(

@@ -41,6 +41,6 @@ public final class ConsulAccess implements StoreAccess<ConsulSection> {
   /** Always connects again, since the certificate files may have changed. */
   @Override
   public void use(ConsulSection fresh) throws IOException {
-    store.use(new ConsulAgent(world, fresh), fresh);
+    store.useWhenConnected(new ConsulAgent(world, fresh), fresh, FIRST_ANSWER);
   }
 }

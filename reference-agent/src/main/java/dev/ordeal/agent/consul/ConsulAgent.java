@@ -197,7 +197,6 @@ public final class ConsulAgent implements ConsulApi {
             .address(service.address())
             .port(service.port())
             .tags(service.tags())
-            .enableTagOverride(true)
             .check(
                 ImmutableRegCheck.builder()
                     .http(check.url())

@@ -85,13 +85,37 @@ public final class ConsulStore implements KeyValueStore {
    * the next one.
    */
   synchronized void use(ConsulApi agent, ConsulSection settings) {
+    switchRequests(agent, settings, switchWatches(agent, settings));
+  }
+
+  /**
+   * As {@link #use}, but requests go through the old connections until a new one has answered or
+   * {@code limit} has passed. The watch moves first, since it occupies a connection.
+   */
+  void useWhenConnected(ConsulApi agent, ConsulSection settings, Duration limit) {
+    List<ConsulApi> before = switchWatches(agent, settings);
+    try {
+      agent.list(prefix, Consistency.CONSISTENT, limit);
+    } catch (ConsulFailure e) {
+      // The new settings apply regardless; the next request reports what is wrong.
+    }
+    switchRequests(agent, settings, before);
+  }
+
+  /** Returns the agents that were in use. */
+  private synchronized List<ConsulApi> switchWatches(ConsulApi agent, ConsulSection settings) {
     List<ConsulApi> before = agents;
     agents = List.of(agent);
-    requests = new ConsulRequests(world, agents, tasks);
-    checks = settings.checks();
     watchConsistency = Consistency.valueOf(settings.consistency().toUpperCase(Locale.ROOT));
-    registration.use(agent, settings.service());
     restartWatches();
+    return before;
+  }
+
+  private synchronized void switchRequests(
+      ConsulApi agent, ConsulSection settings, List<ConsulApi> before) {
+    requests = new ConsulRequests(world, List.of(agent), tasks);
+    checks = settings.checks();
+    registration.use(agent, settings.service());
     before.stream().filter(each -> !each.equals(agent)).forEach(ConsulApi::close);
   }
 

@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -25,9 +27,7 @@ public final class EtcdAccess implements StoreAccess<EtcdSettings> {
   /** Time that the start waits for members found by DNS. */
   private static final Duration FIRST_SEARCH = Duration.ofSeconds(2);
 
-  /** Time that a reload waits for an answer on a new connection. */
-  private static final Duration FIRST_ANSWER = Duration.ofSeconds(5);
-
+  private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
 
   private final World world;
@@ -113,6 +113,35 @@ public final class EtcdAccess implements StoreAccess<EtcdSettings> {
       tasks.spawn(
           "discover etcd members",
           () -> search.run(this::members, found -> useFound(number, found)));
+    }
+  }
+
+  /**
+   * Returns once a member has confirmed that the v2 API has no keys below {@code prefix}. Like
+   * Patroni at its start, it keeps asking while none answers.
+   *
+   * @throws IOException if there are such keys
+   */
+  public void requireNoVersion2Keys(String prefix, Consumer<String> warn) throws IOException {
+    String reported = "";
+    while (true) {
+      List<String> failures = new ArrayList<>();
+      for (EtcdMember member : members()) {
+        Optional<String> failure = Version2Keys.requireNone(member.endpoint(), settings, prefix);
+        if (failure.isEmpty()) {
+          return;
+        }
+        failures.add(failure.get());
+      }
+      String warning =
+          "waiting for etcd to confirm that the cluster does not use its v2 API "
+              + failures
+              + "; with section etcd3 instead of etcd, the agent does not wait";
+      if (!warning.equals(reported)) {
+        warn.accept(warning);
+      }
+      reported = warning;
+      world.sleep(ASK_AGAIN);
     }
   }
 

@@ -9,6 +9,7 @@ import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.consul.ConsulAccess;
 import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.etcd.EtcdAccess;
+import dev.ordeal.agent.store.ClusterKeys;
 import dev.ordeal.agent.store.KeyValueStore;
 import dev.ordeal.agent.store.StoreAccess;
 import dev.ordeal.agent.tls.OutgoingTls;
@@ -24,20 +25,26 @@ final class StoreClients {
   private StoreClients() {}
 
   /**
-   * @throws IOException if the section's credentials or TLS files are invalid
+   * @throws IOException if the section's credentials or TLS files are invalid, or the cluster uses
+   *     etcd's v2 API
    */
   static StoreAccess<DcsSection> connect(
       World world, LocalConfiguration node, TaskGroup tasks, AgentMessages log) throws IOException {
     return switch (node.dcs()) {
-      case EtcdSection section ->
-          new Chosen<>(
-              new EtcdAccess(
-                  world,
-                  Wiring.etcd(withReadableFiles(section)),
-                  tasks,
-                  node.namespace(),
-                  node.scope()),
-              fresh -> Wiring.etcd((EtcdSection) fresh));
+      case EtcdSection section -> {
+        var access =
+            new EtcdAccess(
+                world,
+                Wiring.etcd(withReadableFiles(section)),
+                tasks,
+                node.namespace(),
+                node.scope());
+        if (section.meansVersion2()) {
+          access.requireNoVersion2Keys(
+              ClusterKeys.of(node.namespace(), node.scope()).prefix(), log::warning);
+        }
+        yield new Chosen<>(access, fresh -> Wiring.etcd((EtcdSection) fresh));
+      }
       case ConsulSection section ->
           new Chosen<>(
               new ConsulAccess(

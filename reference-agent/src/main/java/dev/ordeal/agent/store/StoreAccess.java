@@ -1,6 +1,7 @@
 package dev.ordeal.agent.store;
 
 import java.io.IOException;
+import java.time.Duration;
 
 /**
  * The connections to a real store.
@@ -8,6 +9,9 @@ import java.io.IOException;
  * @param <S> its connection settings
  */
 public interface StoreAccess<S> {
+
+  /** How long a reload keeps the old connections while no new one answers. */
+  Duration FIRST_ANSWER = Duration.ofSeconds(5);
 
   /** Always the same instance. */
   KeyValueStore store();

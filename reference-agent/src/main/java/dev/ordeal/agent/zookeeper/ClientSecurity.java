@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.Permission;
+import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.Verification;
 import dev.ordeal.agent.tls.OutgoingTls;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -61,15 +62,20 @@ record ClientSecurity(ZKClientConfig config, List<AuthInfo> authentication, List
     return config.getBoolean(ZKClientConfig.SECURE_CLIENT);
   }
 
-  private static void useTls(ZKClientConfig config, TlsFiles tls, boolean verify)
+  private static void useTls(ZKClientConfig config, TlsFiles tls, Verification verify)
       throws IOException {
     SuppliedContext.context =
-        OutgoingTls.of(tls.certificate(), tls.key(), tls.keyPassword(), tls.authorities(), !verify);
+        OutgoingTls.of(
+            tls.certificate(),
+            tls.key(),
+            tls.keyPassword(),
+            tls.authorities(),
+            verify == Verification.NONE);
     config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
     config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "ClientCnxnSocketNetty");
     config.setProperty("zookeeper.ssl.context.supplier.class", SuppliedContext.class.getName());
-    // Patroni verifies the certificate's chain but not the host name in it.
-    config.setProperty("zookeeper.ssl.hostnameVerification", "false");
+    config.setProperty(
+        "zookeeper.ssl.hostnameVerification", String.valueOf(verify == Verification.HOST_NAME));
   }
 
   /** A list that may be asked for null, as the client does. */

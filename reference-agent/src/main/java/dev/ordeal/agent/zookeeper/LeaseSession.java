@@ -1,6 +1,7 @@
 package dev.ordeal.agent.zookeeper;
 
 import static dev.ordeal.agent.policy.model.Comparables.clamp;
+import static dev.ordeal.agent.policy.model.Comparables.max;
 import static dev.ordeal.agent.policy.model.Comparables.min;
 import static dev.ordeal.agent.store.MemberFailure.Kind.LEASE_GONE;
 import static dev.ordeal.agent.store.MemberFailure.Kind.UNREACHABLE;
@@ -157,15 +158,49 @@ final class LeaseSession {
     }
   }
 
-  /** Makes the next request choose a member again. */
-  void disconnect() {
-    attached.connection().disconnect();
+  /**
+   * Moves the session to a new connection, and uses the old one meanwhile. If that fails, the next
+   * request chooses a member.
+   */
+  void move(Deadline end) {
+    Attachment before = attached;
+    try {
+      Attachment next =
+          attach(ensemble.get(), end, (member, limit) -> member.resume(session, limit));
+      if (!adopt(next, before, end)) {
+        next.connection().disconnect();
+      }
+    } catch (MemberFailure e) {
+      // The next request tries again, and reports the failure.
+    } finally {
+      before.connection().disconnect();
+    }
+  }
+
+  /** False if a request has moved the session in the meantime. */
+  private boolean adopt(Attachment next, Attachment before, Deadline end) {
+    if (mayMove.take(max(end.at().since(world.monotonic()), Duration.ZERO)).isEmpty()) {
+      return false;
+    }
+    try {
+      if (attached.equals(before) || !attached.connection().isOpen()) {
+        use(next);
+      }
+      return attached.equals(next) && !ended;
+    } finally {
+      mayMove.put(true);
+    }
+  }
+
+  private void use(Attachment next) {
+    shortened |= next.connection().session().timeout().compareTo(session.timeout()) < 0;
+    attached = next;
   }
 
   /** Leaves the session to expire. */
   void abandon() {
     ended = true;
-    disconnect();
+    attached.connection().disconnect();
   }
 
   private interface Step<T> {
@@ -243,8 +278,7 @@ final class LeaseSession {
     }
     try {
       if (!ended && !attached.connection().isOpen()) {
-        attached = attach(ensemble.get(), end, (member, limit) -> member.resume(session, limit));
-        shortened |= attached.connection().session().timeout().compareTo(session.timeout()) < 0;
+        use(attach(ensemble.get(), end, (member, limit) -> member.resume(session, limit)));
       }
       if (ended) {
         throw new MemberFailure(LEASE_GONE, "the session has ended");

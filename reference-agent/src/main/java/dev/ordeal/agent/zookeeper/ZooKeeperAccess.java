@@ -57,7 +57,7 @@ public final class ZooKeeperAccess implements StoreAccess<ZooKeeperSection> {
       return;
     }
     ClientSecurity security = ClientSecurity.of(fresh);
-    store.use(members(fresh, () -> security));
+    store.use(members(fresh, () -> security), FIRST_ANSWER);
     settings = fresh;
     certificates = files;
   }

@@ -54,12 +54,27 @@ public final class ZooKeeperStore implements KeyValueStore {
     this.ensemble = new Ensemble(world, members, tasks, cluster);
   }
 
-  /** Replaces the members and all connections; the leases stay valid. */
-  synchronized void use(List<? extends ZooKeeperApi> members) {
-    ensemble.close();
-    ensemble = new Ensemble(world, members, tasks, cluster);
-    watcher.ifPresent(ensemble::watch);
-    leases.values().forEach(LeaseSession::disconnect);
+  /**
+   * Replaces the members and all connections; the leases stay valid. The old connections serve
+   * until new ones are open or {@code limit} has passed.
+   */
+  void use(List<? extends ZooKeeperApi> members, Duration limit) {
+    var next = new Ensemble(world, members, tasks, cluster);
+    Deadline end = Deadline.after(world, limit);
+    try {
+      next.fastest(end);
+    } catch (MemberFailure e) {
+      // The new settings apply regardless; the next request reports what is wrong.
+    }
+    Ensemble before = ensemble;
+    switchTo(next).forEach(lease -> lease.move(end));
+    before.close();
+  }
+
+  private synchronized List<LeaseSession> switchTo(Ensemble next) {
+    ensemble = next;
+    watcher.ifPresent(next::watch);
+    return List.copyOf(leases.values());
   }
 
   @Override

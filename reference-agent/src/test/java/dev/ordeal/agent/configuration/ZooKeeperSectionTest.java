@@ -8,6 +8,7 @@ import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.Permission;
+import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.Verification;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ class ZooKeeperSectionTest {
                   Optional.of(Path.of("/a.key")),
                   Optional.of("hidden"),
                   Optional.of(Path.of("/ca.crt")))),
-          false,
+          Verification.NONE,
           Map.of(
               "CN=db.example.org", Set.of(Permission.ALL),
               "CN=monitor", Set.of(Permission.READ, Permission.WRITE)),
@@ -50,9 +51,17 @@ class ZooKeeperSectionTest {
   }
 
   @Test
+  void the_check_of_host_names_can_be_switched_off() {
+    assertThat(((ZooKeeperSection) read("{hosts: zk1, verify_hostname: false}")).verify())
+        .isEqualTo(Verification.AUTHORITY);
+  }
+
+  @Test
   void a_path_may_follow_the_last_host() {
     assertThat(read("{hosts: 'zk1,[::1]:2182/a/b'}"))
-        .isEqualTo(new ZooKeeperSection(HOSTS, "/a/b", Optional.empty(), true, Map.of(), Map.of()));
+        .isEqualTo(
+            new ZooKeeperSection(
+                HOSTS, "/a/b", Optional.empty(), Verification.HOST_NAME, Map.of(), Map.of()));
   }
 
   @Test

@@ -13,6 +13,8 @@ import dev.ordeal.agent.configuration.consul.ConsulSection;
 import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.consul.ConsulApi.Consistency;
 import dev.ordeal.agent.consul.ConsulApi.Operation;
+import dev.ordeal.agent.cycle.AgentMessages;
+import dev.ordeal.agent.cycle.Ports;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.tls.Certificates;
 import dev.ordeal.agent.tls.OutgoingTls;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -90,7 +93,7 @@ final class ConsulAgentTest {
             new ConsulApi.Service("orders/node1", "orders", "node1", 5432, List.of(), check),
             LIMIT);
     assertThat(requests.getFirst().json())
-        .containsEntry("EnableTagOverride", true)
+        .doesNotContainEntry("EnableTagOverride", true)
         .containsEntry(
             "Check",
             Map.of(
@@ -184,6 +187,39 @@ final class ConsulAgentTest {
     assertThat(answers("https://localhost:" + port, trusting, true)).isFalse();
     assertThat(answers("https://127.0.0.1:" + port, distrusting, true)).isFalse();
     assertThat(answers("https://127.0.0.1:" + port, anonymous, true)).isFalse();
+  }
+
+  @Test
+  void a_reload_keeps_the_old_connections_while_the_new_ones_are_not_open() throws Exception {
+    RealWorld world = RealWorld.of(1);
+    var first =
+        ConsulSection.at(URI.create("http://127.0.0.1:" + serve(HttpServer.create(ANY_PORT, 0))));
+    var access =
+        new ConsulAccess(
+            world,
+            first,
+            world.group("agent"),
+            "/service",
+            "orders",
+            "node1",
+            Ports.port(AgentMessages.class, _ -> true));
+    try (var thread = Executors.newSingleThreadExecutor();
+        var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      silent.setSoTimeout(20_000);
+      var reload =
+          thread.submit(() -> {
+            access.use(ConsulSection.at(URI.create("http://127.0.0.1:" + silent.getLocalPort())));
+            return true;
+          });
+      try (var _ = silent.accept()) {
+        assertThat(access.store().read(Duration.ofSeconds(4))).isEmpty();
+        assertThat(reload.get()).isTrue();
+      }
+      assertThatThrownBy(() -> access.store().read(Duration.ofMillis(100)))
+          .hasMessageContaining(":" + silent.getLocalPort());
+    } finally {
+      access.store().close();
+    }
   }
 
   @Test

@@ -3,15 +3,18 @@ package dev.ordeal.agent.main;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.agent.configuration.BadConfiguration;
 import dev.ordeal.agent.configuration.ConfigurationReader;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.store.KeyValueStore;
 import dev.ordeal.world.RealWorld;
+import dev.ordeal.world.TaskGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +99,53 @@ final class StoreClientsTest {
             "could not load the TLS files of section etcd3: %s; check their paths, permissions and"
                 + " format",
             missing);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          etcd  | 200 | {"node":{"dir":true,"nodes":[{"key":"/service/orders/leader","value":"node2"}]}} | has keys in etcd's v2 API
+          etcd  | 401 | {"errorCode":110}    | could not check
+          etcd  | 200 | {"node":{"dir":true}} |
+          etcd  | 404 | 404 page not found   |
+          etcd3 | 401 | {"errorCode":110}    |
+          """)
+  void section_etcd_is_refused_beside_a_cluster_in_the_v2_api(
+      String name, int status, String body, @Nullable String refusal) throws Exception {
+    var etcd = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    var asked = new AtomicInteger();
+    etcd.createContext(
+        "/v2/keys/service/orders",
+        call -> {
+          // The first answer is that of a member without a majority.
+          call.sendResponseHeaders(asked.getAndIncrement() == 0 ? 500 : status, 0);
+          call.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+          call.close();
+        });
+    etcd.start();
+    String section =
+        "%s: {hosts: '127.0.0.1:%d', use_proxies: true}"
+            .formatted(name, etcd.getAddress().getPort());
+    var node =
+        ConfigurationReader.read(
+            Optional.empty(), Map.of(ConfigurationReader.VARIABLE, Reader.NODE + section));
+    RealWorld world = RealWorld.of(1);
+    TaskGroup tasks = world.group("agent");
+    try {
+      if (refusal == null) {
+        StoreClients.connect(world, node, tasks, new KeptLog()).store().close();
+      } else {
+        assertThatThrownBy(() -> StoreClients.connect(world, node, tasks, new KeptLog()))
+            .isInstanceOf(IOException.class)
+            .hasMessageContaining(refusal);
+      }
+      assertThat(asked).hasValue(name.equals("etcd") ? 2 : 0);
+    } finally {
+      tasks.kill();
+      etcd.stop(0);
+    }
   }
 
   /** Arguments: the section of the store, and the file for the message. */

@@ -8,6 +8,7 @@ import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.configuration.values.TlsFiles;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection;
 import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.Permission;
+import dev.ordeal.agent.configuration.zookeeper.ZooKeeperSection.Verification;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.store.KeyValueStore;
@@ -18,6 +19,7 @@ import dev.ordeal.world.World;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.CreateMode;
@@ -81,13 +84,24 @@ class ZooKeeperAccessTest {
 
   private static ZooKeeperSection with(LoopbackServer server, String scheme, String credential) {
     return new ZooKeeperSection(
-        server.hosts(), "", Optional.empty(), true, Map.of(), Map.of(scheme, credential));
+        server.hosts(),
+        "",
+        Optional.empty(),
+        Verification.HOST_NAME,
+        Map.of(),
+        Map.of(scheme, credential));
   }
 
   private static ZooKeeperSection withTls(LoopbackServer server, TlsFiles files, boolean verify) {
     Map<String, Set<Permission>> acls =
         Map.of("CN=agent", Set.of(Permission.ALL), "CN=monitor", Set.of(Permission.READ));
-    return new ZooKeeperSection(server.hosts(), "", Optional.of(files), verify, acls, Map.of());
+    return new ZooKeeperSection(
+        server.hosts(),
+        "",
+        Optional.of(files),
+        verify ? Verification.HOST_NAME : Verification.NONE,
+        acls,
+        Map.of());
   }
 
   private static void write(KeyValueStore store, LeaseId lease) {
@@ -134,7 +148,12 @@ class ZooKeeperAccessTest {
     ZooKeeperAccess access =
         connect(
             new ZooKeeperSection(
-                server.hosts(), "/tenant", Optional.empty(), true, Map.of(), Map.of()));
+                server.hosts(),
+                "/tenant",
+                Optional.empty(),
+                Verification.HOST_NAME,
+                Map.of(),
+                Map.of()));
     write(access.store(), LeaseId.NONE);
 
     assertThat(untilEnd(server.client()).getData("/tenant/service/orders/leader", false, null))
@@ -168,6 +187,29 @@ class ZooKeeperAccessTest {
     access.use(with(server, "digest", "agent:secret"));
     assertThat(access.store().renew(lease, LIMIT)).isTrue();
     assertThat(access.store().read(LIMIT)).containsOnlyKeys("leader");
+  }
+
+  @Test
+  void a_reload_keeps_the_old_connections_while_the_new_ones_are_not_open() throws Exception {
+    var server = untilEnd(new LoopbackServer(folder, false));
+    ZooKeeperAccess access = connect(ZooKeeperSection.only(server.hosts()));
+    LeaseId lease = access.store().grant(LIMIT, LIMIT).id();
+    write(access.store(), lease);
+    var silent = untilEnd(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+    silent.setSoTimeout(20_000);
+    var moved = ZooKeeperSection.only(List.of(new HostAndPort("127.0.0.1", silent.getLocalPort())));
+    var reload =
+        untilEnd(Executors.newSingleThreadExecutor())
+            .submit(() -> {
+              access.use(moved);
+              return true;
+            });
+    untilEnd(silent.accept());
+    assertThat(access.store().renew(lease, LIMIT)).isTrue();
+    assertThat(access.store().read(LIMIT)).containsOnlyKeys("leader");
+    assertThat(reload.get()).isTrue();
+    assertThatThrownBy(() -> access.store().read(Duration.ofMillis(100)))
+        .hasMessageContaining(":" + silent.getLocalPort());
   }
 
   @Test
@@ -236,6 +278,16 @@ class ZooKeeperAccessTest {
 
     Files.writeString(authority, Files.readString(certificates.certificateFile("ca")));
     access.use(withTls(server, files, true));
+    assertThat(access.store().read(LIMIT)).containsOnlyKeys("leader");
+    var byName = List.of(new HostAndPort("localhost", address.port()));
+    access.use(
+        new ZooKeeperSection(
+            byName, "", Optional.of(files), Verification.HOST_NAME, Map.of(), Map.of()));
+    assertThatThrownBy(() -> access.store().read(Duration.ofSeconds(1)))
+        .hasMessageContaining("could not establish a session over TLS");
+    access.use(
+        new ZooKeeperSection(
+            byName, "", Optional.of(files), Verification.AUTHORITY, Map.of(), Map.of()));
     assertThat(access.store().read(LIMIT)).containsOnlyKeys("leader");
     for (String path : List.of("/service", "/service/orders", "/service/orders/leader")) {
       assertThat(server.server().getZKDatabase().getACL(path, new Stat()))

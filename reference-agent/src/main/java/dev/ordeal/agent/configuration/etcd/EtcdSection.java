@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
  * @param discoverySuffix of the SRV service's name
  * @param useProxies whether the endpoints are used as given, without querying the member list
  * @param authentication of an etcd user
+ * @param meansVersion2 whether it is named {@code etcd}, which selects the v2 API in Patroni
  */
 public record EtcdSection(
     List<URI> endpoints,
@@ -31,7 +32,8 @@ public record EtcdSection(
     boolean useProxies,
     boolean https,
     Optional<BasicCredentials> authentication,
-    TlsFiles tls)
+    TlsFiles tls,
+    boolean meansVersion2)
     implements DcsSection {
   static final int PORT = 2379;
 
@@ -85,7 +87,8 @@ public record EtcdSection(
                 section.path("cert"),
                 section.path("key"),
                 Optional.empty(),
-                section.path("cacert"))));
+                section.path("cacert")),
+            section.pathOf("hosts").startsWith("etcd.")));
   }
 
   private static List<URI> endpoints(Section section, String where, String protocol) {

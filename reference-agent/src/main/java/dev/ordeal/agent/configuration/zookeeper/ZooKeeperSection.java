@@ -19,7 +19,7 @@ import java.util.TreeMap;
  *
  * @param chroot the path after the last host, which precedes the namespace; empty without one
  * @param tls empty without {@code use_ssl}
- * @param verify whether a trusted authority must have signed the server's certificate
+ * @param verify what is checked in the server's certificate
  * @param permissions on the nodes that the agent creates, by the subject of a client certificate;
  *     if there are none, everyone has all
  * @param credentials by authentication scheme
@@ -28,14 +28,14 @@ public record ZooKeeperSection(
     List<HostAndPort> hosts,
     String chroot,
     Optional<TlsFiles> tls,
-    boolean verify,
+    Verification verify,
     Map<String, Set<Permission>> permissions,
     Map<String, String> credentials)
     implements DcsSection {
   public static final DcsKind KIND =
       new DcsKind(
           List.of("zookeeper"),
-          "hosts use_ssl cacert cert key key_password verify set_acls auth_data",
+          "hosts use_ssl cacert cert key key_password verify verify_hostname set_acls auth_data",
           List.of("hosts"),
           ZooKeeperSection::of);
 
@@ -43,6 +43,14 @@ public record ZooKeeperSection(
   public static final String SASL = "sasl";
 
   private static final int PORT = 2181;
+
+  /** Each includes the ones before it. */
+  public enum Verification {
+    NONE,
+    /** As in Patroni. */
+    AUTHORITY,
+    HOST_NAME
+  }
 
   /** What an ACL may allow. */
   public enum Permission {
@@ -60,7 +68,8 @@ public record ZooKeeperSection(
 
   /** Without encryption and authentication. */
   public static ZooKeeperSection only(List<HostAndPort> hosts) {
-    return new ZooKeeperSection(hosts, "", Optional.empty(), true, Map.of(), Map.of());
+    return new ZooKeeperSection(
+        hosts, "", Optional.empty(), Verification.HOST_NAME, Map.of(), Map.of());
   }
 
   private static Optional<ZooKeeperSection> of(Section section) {
@@ -89,9 +98,15 @@ public record ZooKeeperSection(
             hosts.stream().distinct().toList(),
             parts.length == 2 ? "/" + parts[1] : "",
             section.truth("use_ssl", false) ? Optional.of(files) : Optional.empty(),
-            section.truth("verify", true),
+            verification(section),
             permissions(section.section("set_acls")),
             credentials(section)));
+  }
+
+  private static Verification verification(Section section) {
+    Verification wanted =
+        section.truth("verify_hostname", true) ? Verification.HOST_NAME : Verification.AUTHORITY;
+    return section.truth("verify", true) ? wanted : Verification.NONE;
   }
 
   private static Map<String, Set<Permission>> permissions(Section acls) {
