@@ -61,7 +61,7 @@ record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free)
               "restapi",
               of("listen connect_address certfile keyfile keyfile_password cafile ciphers"
                       + " verify_client allowlist allowlist_include_members request_queue_size"
-                      + " thread_pool_size server_tokens")
+                      + " thread_pool_size server_tokens handshake_timeout request_timeout")
                   .with("authentication", CREDENTIALS)
                   .with("http_extra_headers", FREE)
                   .with("https_extra_headers", FREE))

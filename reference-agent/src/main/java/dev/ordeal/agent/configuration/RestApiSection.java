@@ -5,6 +5,7 @@ import dev.ordeal.agent.configuration.values.HostAndPort;
 import dev.ordeal.agent.configuration.values.ListenAddress;
 import dev.ordeal.agent.configuration.values.Section;
 import dev.ordeal.agent.configuration.values.TlsFiles;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -33,9 +34,13 @@ public record RestApiSection(
     boolean allowListIncludesMembers,
     SortedMap<String, String> extraHeaders,
     SortedMap<String, String> extraHttpsHeaders,
-    int requestQueueSize,
+    Duration handshakeTimeout,
+    Duration requestTimeout,
     ServerTokens serverTokens) {
   static final int PORT = 8008;
+
+  /** In seconds; a socket takes its timeout as an int of milliseconds. */
+  private static final long LONGEST_TIMEOUT = Integer.MAX_VALUE / 1000;
 
   /** Whether clients must present a certificate: never, for unsafe requests, or always. */
   public enum VerifyClient {
@@ -93,8 +98,15 @@ public record RestApiSection(
             section.truth("allowlist_include_members", false),
             section.textsByName("http_extra_headers"),
             section.textsByName("https_extra_headers"),
-            (int) section.whole("request_queue_size", 5, 1, 1_000_000),
+            timeout(section, "handshake_timeout", 2),
+            timeout(section, "request_timeout", 5),
             serverTokens(section)));
+  }
+
+  /** As in Patroni, a smaller number counts as one second. */
+  private static Duration timeout(Section section, String key, long seconds) {
+    return Duration.ofSeconds(
+        Math.max(1, section.whole(key, seconds, Integer.MIN_VALUE, LONGEST_TIMEOUT)));
   }
 
   private static VerifyClient verifyClient(Section section) {

@@ -9,7 +9,7 @@ package dev.ordeal.agent.cycle;
  */
 public record MemberIdentity(String scope, String name, String version) {
   /** The Patroni version that this agent is compatible with; peers adapt their behaviour to it. */
-  public static final String CONTRACT_VERSION = "4.1.5";
+  public static final String CONTRACT_VERSION = "4.1.6";
 
   /** Value of the field {@code agent} in the member key, which Patroni does not have. */
   public static final String AGENT = "ordeal";

@@ -8,6 +8,8 @@ import dev.ordeal.agent.cycle.AgentMessages;
 import dev.ordeal.agent.logging.AgentLogging;
 import dev.ordeal.agent.policy.model.Tags;
 import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The current local configuration of the agent. A reload applies tags, log, parameters, access to
@@ -18,7 +20,7 @@ final class ConfigurationReloader {
   private final Files files;
   private final AgentMessages log;
   private volatile LocalConfiguration configuration;
-  private volatile Listener onChange = fresh -> {};
+  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
   /** Reads the configuration again. */
   interface Files {
@@ -45,8 +47,9 @@ final class ConfigurationReloader {
     return new Tags(TagRules.published(configuration.tags()));
   }
 
+  /** Adds a listener; one that fails does not hold up the others. */
   void onChange(Listener listener) {
-    onChange = listener;
+    listeners.add(listener);
   }
 
   /**
@@ -75,14 +78,25 @@ final class ConfigurationReloader {
     configuration = fresh;
     AgentLogging.configure(fresh.log()).forEach(log::warning);
     ConfigurationReader.warnings(fresh).forEach(log::warning);
-    try {
-      onChange.take(fresh);
+    boolean complete = true;
+    for (Listener listener : listeners) {
+      complete &= apply(listener, fresh);
+    }
+    if (complete) {
       log.info("reloaded the configuration file");
+    }
+  }
+
+  private boolean apply(Listener listener, LocalConfiguration fresh) {
+    try {
+      listener.take(fresh);
+      return true;
     } catch (IOException | IllegalArgumentException e) {
       log.error(
           "could not apply the reloaded configuration: "
               + e.getMessage()
               + "; correct it and reload again");
+      return false;
     }
   }
 }

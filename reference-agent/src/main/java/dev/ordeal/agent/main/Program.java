@@ -189,15 +189,17 @@ public final class Program {
       System.exit(1);
     }
     warmUp(group, calls, addresses);
+    reloading.onChange(_ -> effective.reload());
+    reloading.onChange(fresh -> watchdog.use(fresh.watchdog()));
     reloading.onChange(fresh -> {
-      effective.reload();
-      watchdog.use(fresh.watchdog());
       rest.reload(Wiring.rest(fresh.restApi()));
       addresses.use(fresh);
+    });
+    reloading.onChange(fresh -> {
       calls.use(Wiring.credentials(fresh.ctl()), Wiring.towardsPeers(fresh.ctl()));
       warmUp(group, calls, addresses);
-      store.use(fresh.dcs());
     });
+    reloading.onChange(fresh -> store.use(fresh.dcs()));
     onSignal("TERM", () -> end(code, 0, ended));
     onSignal("INT", () -> end(code, 0, ended));
     onSignal("HUP", () -> agent.requests().reload());

@@ -70,7 +70,8 @@ final class Wiring {
                     section.ciphers())),
         section.extraHeaders(),
         section.extraHttpsHeaders(),
-        RestSettings.ServerTokens.valueOf(section.serverTokens().name()));
+        RestSettings.ServerTokens.valueOf(section.serverTokens().name()),
+        new RestSettings.Timeouts(section.handshakeTimeout(), section.requestTimeout()));
   }
 
   private static String host(ListenAddress address) {

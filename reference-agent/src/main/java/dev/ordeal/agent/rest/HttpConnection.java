@@ -23,8 +23,6 @@ import java.util.OptionalLong;
  * reason, and because it answers {@code //leader} itself.
  */
 final class HttpConnection implements RestRequest.Body {
-  /** For the head, and again for the body; a slower client is disconnected. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final int INITIAL_HEAD = 1024;
   private static final int MAXIMUM_HEAD = 16 * 1024;
@@ -32,13 +30,18 @@ final class HttpConnection implements RestRequest.Body {
 
   private final Socket socket;
   private final World world;
+  private final Duration timeout;
   private byte[] received = new byte[INITIAL_HEAD];
   private int filled;
   private int bodyStart;
   private OptionalLong length = OptionalLong.empty();
   private boolean expectsContinue;
 
-  HttpConnection(Socket socket, World world) {
+  /**
+   * @param timeout for the head, and again for the body; a slower client is disconnected
+   */
+  HttpConnection(Socket socket, World world, Duration timeout) {
+    this.timeout = timeout;
     this.socket = socket;
     this.world = world;
   }
@@ -49,7 +52,7 @@ final class HttpConnection implements RestRequest.Body {
    * @throws IOException when the client disconnects or takes too long
    */
   Optional<RequestHead> head() throws IOException {
-    Moment end = world.monotonic().plus(TIMEOUT);
+    Moment end = world.monotonic().plus(timeout);
     while (!isHeadComplete()) {
       if (filled == MAXIMUM_HEAD) {
         return Optional.empty();
@@ -105,7 +108,7 @@ final class HttpConnection implements RestRequest.Body {
     }
     var body = new ByteArrayOutputStream();
     body.write(received, bodyStart, Math.min(announced, filled - bodyStart));
-    Moment end = world.monotonic().plus(TIMEOUT);
+    Moment end = world.monotonic().plus(timeout);
     byte[] chunk = new byte[Math.min(CHUNK, announced - body.size())];
     while (body.size() < announced) {
       int wanted = Math.min(chunk.length, announced - body.size());

@@ -3,6 +3,7 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.Requests;
+import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -13,6 +14,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -178,20 +180,47 @@ public final class RestServer {
     try (caller;
         Socket socket = encryption.isPresent() ? encryption.get().over(caller) : caller) {
       socket.setTcpNoDelay(true);
-      var connection = new HttpConnection(socket, world);
+      RestSettings.Timeouts timeouts = settings.timeouts();
+      if (socket instanceof SSLSocket secure) {
+        secure.setSoTimeout(Math.toIntExact(timeouts.handshake().toMillis()));
+        secure.startHandshake();
+      }
+      var connection = new HttpConnection(socket, world, timeouts.request());
       Optional<RequestHead> head = connection.head();
       RestResponse response =
           head.isPresent()
               ? answer(head.get(), connection, socket)
               : RestResponse.error(400).written();
       if (!group.isKilled()) {
-        connection.answer(
-            response,
-            settings.headers(identity.version()),
-            head.filter(each -> each.method().equals("HEAD")).isPresent());
+        Mailbox<Boolean> sent = world.mailbox();
+        group.spawn("limit a response", () -> closeUnless(sent, caller, timeouts.request()));
+        try {
+          connection.answer(
+              response,
+              settings.headers(identity.version()),
+              head.filter(each -> each.method().equals("HEAD")).isPresent());
+        } finally {
+          sent.put(true);
+        }
+      }
+    } catch (IllegalStateException e) {
+      // No task can be started once the listener has stopped.
+      if (!group.isKilled()) {
+        throw e;
       }
     } catch (IOException e) {
       LOG.debug("a REST API client disconnected: {}", e.getMessage());
+    }
+  }
+
+  /** A socket has no timeout for writes, which block while the client does not read. */
+  private static void closeUnless(Mailbox<Boolean> sent, Socket caller, Duration limit) {
+    try {
+      if (sent.take(limit).isEmpty()) {
+        caller.close();
+      }
+    } catch (IOException e) {
+      LOG.debug("could not close a REST API connection: {}", e.getMessage());
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.rest;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +32,20 @@ public record RestSettings(
     Optional<Tls> tls,
     Map<String, String> extraHeaders,
     Map<String, String> secureExtraHeaders,
-    ServerTokens serverTokens) {
+    ServerTokens serverTokens,
+    Timeouts timeouts) {
+
+  /**
+   * How long the listener waits for a client.
+   *
+   * @param handshake for each message of the TLS handshake
+   * @param request for the head of the request, again for its body, and for the response to be read
+   */
+  public record Timeouts(Duration handshake, Duration request) {
+    /** For listeners that are not configured by a file. */
+    public static final Timeouts GENEROUS =
+        new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(10));
+  }
 
   /** User name and password for HTTP Basic authentication. */
   public record Credentials(String username, String password) {
@@ -102,7 +116,8 @@ public record RestSettings(
         Optional.empty(),
         Map.of(),
         Map.of(),
-        ServerTokens.ORIGINAL);
+        ServerTokens.ORIGINAL,
+        Timeouts.GENEROUS);
   }
 
   /** {@code api_url} of the member key. */

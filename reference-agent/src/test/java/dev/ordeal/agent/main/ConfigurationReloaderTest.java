@@ -66,6 +66,7 @@ final class ConfigurationReloaderTest {
 
   @Test
   void a_slow_reload_does_not_overwrite_a_later_one() throws InterruptedException {
+    List<Boolean> applied = new ArrayList<>();
     var later = new Thread(reloading::reload);
     reloading.onChange(fresh -> {
       if (!fresh.tags().noFailover()) {
@@ -74,11 +75,22 @@ final class ConfigurationReloaderTest {
         await("the later reload waits or ends")
             .until(() -> later.getState() == Thread.State.BLOCKED || !later.isAlive());
       }
-      taken.add(fresh);
     });
+    reloading.onChange(fresh -> applied.add(fresh.tags().noFailover()));
     reloading.reload();
     assertThat(later.join(Duration.ofSeconds(20))).as("the later reload has ended").isTrue();
-    assertThat(taken).extracting(each -> each.tags().noFailover()).containsExactly(false, true);
+    assertThat(applied).containsExactly(false, true);
+  }
+
+  @Test
+  void a_component_that_cannot_be_reloaded_does_not_hold_up_the_others() {
+    reloading.onChange(_ -> {
+      throw new IOException("no certificate");
+    });
+    reloading.onChange(taken::add);
+    reloading.reload();
+    assertThat(taken).hasSize(2);
+    assertThat(log.messages()).singleElement().asString().contains("no certificate");
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.ordeal.agent.etcd.EtcdSettings;
 import dev.ordeal.agent.rest.RestSettings;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +39,7 @@ final class FileSettingsTest {
         http_extra_headers: {X-Frame-Options: DENY}
         https_extra_headers: {Strict-Transport-Security: max-age=60}
         server_tokens: ProductOnly
+        request_timeout: 30
       etcd3:
         host: etcd1
         port: 2479
@@ -88,7 +90,8 @@ final class FileSettingsTest {
                         Optional.of("HIGH"))),
                 Map.of("X-Frame-Options", "DENY"),
                 Map.of("Strict-Transport-Security", "max-age=60"),
-                RestSettings.ServerTokens.PRODUCT_ONLY));
+                RestSettings.ServerTokens.PRODUCT_ONLY,
+                new RestSettings.Timeouts(Duration.ofSeconds(2), Duration.ofSeconds(30))));
   }
 
   @Test

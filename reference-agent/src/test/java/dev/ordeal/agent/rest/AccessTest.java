@@ -31,7 +31,8 @@ class AccessTest {
         Optional.empty(),
         Map.of("X-Extra", "1"),
         Map.of("X-Secure", "1"),
-        RestSettings.ServerTokens.PRODUCT_ONLY);
+        RestSettings.ServerTokens.PRODUCT_ONLY,
+        RestSettings.Timeouts.GENEROUS);
   }
 
   private static Wire reload(RestFixture rest, String... more) throws IOException {

@@ -41,17 +41,17 @@ class MetricsBodyTest {
     Nodes.Node node = Nodes.leader();
     assertThat(
             MetricsBody.of(
-                new MemberIdentity("a\\b", "node \"1\"", "4.1.5"),
+                new MemberIdentity("a\\b", "node \"1\"", "4.1.6"),
                 new NodeStatus(
                     "node1", node.snapshot(), true, Optional.empty(), Optional.empty(), Nodes.NOW)))
-        .contains("patroni_version{scope=\"a\\\\b\",name=\"node \\\"1\\\"\"} 040105\n");
+        .contains("patroni_version{scope=\"a\\\\b\",name=\"node \\\"1\\\"\"} 040106\n");
   }
 
   @Test
   void a_leader() {
     assertThat(values(metrics(Nodes.leader(), Optional.of(Nodes.primaryStatus()))))
         .containsExactly(
-            "patroni_version 040105",
+            "patroni_version 040106",
             "patroni_postgres_running 1",
             "patroni_postmaster_start_time 1795537872.763918",
             "patroni_primary 1",

@@ -24,7 +24,8 @@ final class RestSettingsTest {
             tls,
             Map.of("Always", "1"),
             Map.of("Secure", "1"),
-            tokens)
+            tokens,
+            RestSettings.Timeouts.GENEROUS)
         .headers("4.1.5");
   }
 

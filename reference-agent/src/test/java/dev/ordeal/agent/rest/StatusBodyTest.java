@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class StatusBodyTest {
   private static final String LAST_FIELDS =
       "\"database_system_identifier\":\"7440000000000000001\","
-          + "\"patroni\":{\"version\":\"4.1.5\",\"scope\":\"demo\",\"name\":\"node1\"}}";
+          + "\"patroni\":{\"version\":\"4.1.6\",\"scope\":\"demo\",\"name\":\"node1\"}}";
 
   private static String body(Nodes.Node node, Optional<ServerStatus> server) {
     return Json.text(
@@ -88,7 +88,7 @@ class StatusBodyTest {
                 + "{\"max_connections\":{\"new_value\":\"200\",\"old_value\":\"100\"}},"
                 + "\"scheduled_restart\":{\"schedule\":\"2026-11-25T03:00:00+00:00\","
                 + "\"restart_pending\":true},\"watchdog_failed\":true,\"disk_full\":true,"
-                + "\"patroni\":{\"version\":\"4.1.5\",\"scope\":\"demo\",\"name\":\"node1\"}}");
+                + "\"patroni\":{\"version\":\"4.1.6\",\"scope\":\"demo\",\"name\":\"node1\"}}");
   }
 
   @Test

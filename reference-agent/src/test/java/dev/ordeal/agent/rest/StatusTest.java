@@ -34,7 +34,7 @@ class StatusTest {
           + "\"client_addr\":\"10.0.0.2\",\"state\":\"streaming\",\"sync_state\":\"async\","
           + "\"sync_priority\":0}],\"dcs_last_seen\":1795571999,"
           + "\"database_system_identifier\":\"7440000000000000001\","
-          + "\"patroni\":{\"version\":\"4.1.5\",\"scope\":\"demo\",\"name\":\"node1\"}}";
+          + "\"patroni\":{\"version\":\"4.1.6\",\"scope\":\"demo\",\"name\":\"node1\"}}";
 
   @Test
   void the_status_of_the_leader() throws IOException {

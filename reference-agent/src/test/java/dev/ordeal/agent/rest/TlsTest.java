@@ -54,7 +54,8 @@ class TlsTest {
                 ciphers)),
         Map.of("X-Frame-Options", "deny", "X-Both", "plain"),
         Map.of("Strict-Transport-Security", "max-age=1", "X-Both", "secure"),
-        RestSettings.ServerTokens.MINIMAL);
+        RestSettings.ServerTokens.MINIMAL,
+        RestSettings.Timeouts.GENEROUS);
   }
 
   private static SSLSocket open(RestFixture rest, Optional<String> client)
@@ -92,7 +93,7 @@ class TlsTest {
       Wire answer = reload(rest, Optional.empty());
       assertThat(answer.code()).isEqualTo(202);
       assertThat(answer.headers())
-          .containsEntry("server", "Patroni/4.1.5")
+          .containsEntry("server", "Patroni/4.1.6")
           .containsEntry("x-frame-options", "deny")
           .containsEntry("x-both", "secure")
           .containsEntry("strict-transport-security", "max-age=1");
@@ -216,7 +217,8 @@ class TlsTest {
                       Optional.empty())),
               Map.of(),
               Map.of(),
-              RestSettings.ServerTokens.MINIMAL);
+              RestSettings.ServerTokens.MINIMAL,
+              RestSettings.Timeouts.GENEROUS);
       assertThatThrownBy(() -> rest.server.reload(wrong))
           .isInstanceOf(IOException.class)
           .hasMessage(broken + " contains no certificate in PEM format");

@@ -50,7 +50,8 @@ final class TlsTowardsPeersTest {
                 Optional.empty())),
         Map.of(),
         Map.of(),
-        RestSettings.ServerTokens.MINIMAL);
+        RestSettings.ServerTokens.MINIMAL,
+        RestSettings.Timeouts.GENEROUS);
   }
 
   private static SSLContext client(String presented, String trusted, boolean insecure)

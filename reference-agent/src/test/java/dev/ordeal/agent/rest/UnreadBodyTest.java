@@ -55,7 +55,8 @@ class UnreadBodyTest {
         Optional.empty(),
         Map.of(),
         Map.of(),
-        RestSettings.ServerTokens.ORIGINAL);
+        RestSettings.ServerTokens.ORIGINAL,
+        RestSettings.Timeouts.GENEROUS);
   }
 
   /** Announces a body and sends none of it: reading it would block. */
