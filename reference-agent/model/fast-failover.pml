@@ -60,7 +60,7 @@ byte fork;
 #define VOTED_AT_MOST(i, position) (votes[i] <= (position))
 #define FLUSHED_AT_MOST(i, position) (flushed[i] <= (position))
 
-/* The two conditions of QuorumSteps. */
+/* The two conditions of Quorum. */
 #define OVERLAPS(v, q, s, n) ((v) == 0 || SIZE((v) | (s)) <= (q) + (n))
 #ifdef KEY_BEFORE_CATCHING_UP
 #define KEEPS_COMMITS(v, q) true

@@ -234,6 +234,15 @@ class HealthChecksTest {
   }
 
   @Test
+  void no_standby_is_synchronous_while_one_replaces_another() {
+    SyncState both = SyncState.of("node1", List.of("node2", "node3"), 1, 4);
+    Nodes.Node replaced =
+        inSync(SynchronousMode.ON)
+            .with(node -> node.store = Optional.of(Nodes.withSync(Nodes.cluster(), both)));
+    assertThat(code(replaced, "/sync")).isEqualTo(503);
+  }
+
+  @Test
   void a_voter_of_a_quorum() {
     Nodes.Node node = inSync(SynchronousMode.QUORUM);
     assertThat(good(node, Optional.of(Nodes.replicaStatus(0))))

@@ -56,6 +56,13 @@ class SynchronousStandbyExitTest {
   }
 
   @Test
+  void in_strict_mode_it_waits_only_for_a_successor() {
+    Seen strict = synchronousStandby().mode(SynchronousMode.ON, true, 1);
+    assertThat(restartsNow(strict)).isFalse();
+    assertThat(restartsNow(strict.without("node3"))).isTrue();
+  }
+
+  @Test
   void it_does_not_wait_without_a_leader() {
     assertThat(restartsNow(synchronousStandby().noLeader())).isTrue();
   }

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Every path from every safe state, including states that a crashed agent leaves. */
-class QuorumStepsTest {
+class QuorumTest {
   private static final List<String> NODES = List.of("a", "b", "c", "d");
   private static final Set<String> ALL = Set.copyOf(NODES);
 
