@@ -75,6 +75,7 @@ class StandbyClusterIT {
     }
   }
 
+  private static final String SOURCE = "{host: 127.0.0.1, port: 5432, primary_slot_name: second}";
   private static final int REMOTE = 5432;
   private static final Standby ONE = new Standby("one", 6001, 7001);
   private static final Standby TWO = new Standby("two", 6002, 7002);
@@ -118,6 +119,76 @@ class StandbyClusterIT {
     }
   }
 
+  /** The first of the hosts is a standby at first, and the primary later. */
+  @Test
+  @Tag("full")
+  void the_source_is_the_primary_among_several_hosts() {
+    try (var started =
+        new Started(Plans.read("first", ENVIRONMENT.replace("nodes: 1", "nodes: 2")))) {
+      MemberContainer node = started.member(NODE);
+      boolean leads = sql(node, REMOTE, "SELECT pg_is_in_recovery()").equals("f");
+      List<String> hosts = leads ? List.of("node2", "node1") : List.of("node1", "node2");
+      MemberContainer first = started.member(new NodeName(hosts.getFirst()));
+      MemberContainer second = started.member(new NodeName(hosts.getLast()));
+      sql(second, REMOTE, "CREATE TABLE story AS SELECT 1 AS step");
+      String source = "{host: '" + String.join(",", hosts) + "', port: 5432}";
+      startAgent(node, ONE, ONE.configuration().replace(SOURCE, source));
+      awaitSteps(node, ONE, "1");
+      awaitReceiver(second);
+
+      ExecAnswer switched =
+          bash(node, "patronictl switchover --force --candidate " + hosts.getFirst());
+      assertThat(switched.output()).contains("Successfully");
+      Started.eventually(() -> query(first, REMOTE, "INSERT INTO story VALUES (2)").ok());
+      awaitSteps(node, ONE, "1 2");
+      await(node, "200 503 200 503 200", ONE);
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void a_cluster_follows_an_archive_and_archives_all_its_wal_before_a_demotion() {
+    try (var started = new Started(Plans.read("first", ENVIRONMENT + "archive: on\n"))) {
+      MemberContainer node = started.member(NODE);
+      sql(node, REMOTE, "CREATE TABLE story AS SELECT 1 AS step");
+      ExecAnswer backup =
+          bash(
+              node,
+              "source /etc/ordeal/passwords; mkdir /tmp/archive; PGPASSWORD=$REPLICATOR"
+                  + " pg_basebackup -h 127.0.0.1 -U replicator -c fast -D /tmp/backup");
+      assertThat(backup.ok()).as(backup.describe()).isTrue();
+      String configuration =
+          ONE.configuration()
+              .replace(
+                  SOURCE,
+                  "{restore_command: wal-archive get %f %p, create_replica_methods: [backup]}")
+              .replace("16MB", "16MB, archive_mode: 'on', archive_command: cp %p /tmp/archive/%f")
+              .replace(
+                  "basebackup: [{checkpoint: fast}]",
+                  "backup: {command: cp -a /tmp/backup/. /tmp/one/data, no_params: true}");
+      startAgent(node, ONE, configuration);
+      await(node, "200 503 200 503 200", ONE);
+      sql(node, REMOTE, "INSERT INTO story VALUES (2)");
+      sql(node, REMOTE, "SELECT pg_switch_wal()");
+      awaitSteps(node, ONE, "1 2");
+
+      patronictl(node, "promote-cluster second --force");
+      await(node, "503 200 200 503 200", ONE);
+      sql(node, ONE.server, "INSERT INTO story VALUES (3)");
+      patronictl(node, "demote-cluster second --restore-command false --force");
+      await(node, "200 503 200 503 200", ONE);
+
+      String segment = sql(node, ONE.server, "SELECT redo_wal_file FROM pg_control_checkpoint()");
+      assertThat(bash(node, "pg_waldump /tmp/archive/" + segment).output())
+          .contains("CHECKPOINT_SHUTDOWN");
+    }
+  }
+
+  private static void awaitReceiver(MemberContainer source) {
+    String read = "SELECT count(*) FROM pg_stat_replication WHERE application_name = 'one'";
+    Started.eventually(() -> sql(source, REMOTE, read).equals("1"));
+  }
+
   /**
    * Creates the slot in the remote cluster, whose agent keeps it because its configuration names
    * it.
@@ -135,10 +206,14 @@ class StandbyClusterIT {
   }
 
   private static void startAgent(MemberContainer node, Standby standby) {
+    startAgent(node, standby, standby.configuration());
+  }
+
+  private static void startAgent(MemberContainer node, Standby standby, String configuration) {
     String file = "/tmp/" + standby.name + "/agent.yml";
     String script =
         "umask 077; mkdir -p /tmp/%s; source /etc/ordeal/passwords; cat >%s <<YAML\n%s\nYAML\n"
-            .formatted(standby.name, file, standby.configuration());
+            .formatted(standby.name, file, configuration);
     assertThat(bash(node, script).ok()).isTrue();
     node.execDetached("postgres", "bash", "-c", "exec agent " + file + " >" + file + ".log 2>&1");
   }
