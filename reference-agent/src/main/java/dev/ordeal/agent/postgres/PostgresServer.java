@@ -247,6 +247,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   public void rewind(Upstream leader) {
     Divergence.prepareRewind(parts, leader);
     tools.rewind(leader);
+    parts.written().forget();
   }
 
   @Override

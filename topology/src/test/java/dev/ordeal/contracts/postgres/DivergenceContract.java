@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.WalComparison;
@@ -158,6 +159,36 @@ public interface DivergenceContract extends ServerFixture {
       two.postgres().startAsReplica(Optional.of(three.upstream()), LIMIT);
       assertThat(two.postgres().compareWal(three.upstream()))
           .contains(WalComparison.DUPLICATE_TIMELINE);
+    });
+  }
+
+  /** Node two is promoted and stopped while it has no agent. */
+  @Test
+  default void a_new_agent_knows_that_its_server_has_written_to_a_timeline() {
+    at(place -> {
+      Node one = Cluster.primaryOfTwo(place);
+      Node two = place.two();
+      Node three = place.three();
+      one.postgres().stop(StopMode.FAST, LIMIT);
+      two.postgres().promote(2);
+      two.postgres().stop(StopMode.FAST, LIMIT);
+      three.postgres().promote(2);
+
+      Postgres second = two.anotherAgent();
+      second.configure(place.settings());
+      second.inspect();
+      assertThat(second.compareWal(three.upstream())).contains(WalComparison.DUPLICATE_TIMELINE);
+      second.startAsReplica(Optional.empty(), LIMIT);
+
+      Postgres third = two.anotherAgent();
+      third.inspect();
+      assertThat(third.compareWal(three.upstream())).contains(WalComparison.DUPLICATE_TIMELINE);
+
+      third.configure(place.settings());
+      third.stop(StopMode.FAST, LIMIT);
+      third.baseBackupFrom(three.member());
+      third.inspect();
+      assertThat(third.compareWal(three.upstream())).contains(WalComparison.CONTINUES);
     });
   }
 

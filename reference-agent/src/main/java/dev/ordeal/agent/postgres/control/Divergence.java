@@ -160,7 +160,7 @@ public final class Divergence {
    * @param begin where its timeline begins
    */
   private static TimelineFork.Here whereItEnded(
-      ControlData data, Optional<Lsn> begin, WrittenTimeline written) {
+      ControlData data, Optional<Lsn> begin, WrittenTimeline written) throws IOException {
     boolean crashedPrimary = !data.isCleanlyStopped() && !data.wasReplica();
     return new TimelineFork.Here(
         data.latestTimeline(),

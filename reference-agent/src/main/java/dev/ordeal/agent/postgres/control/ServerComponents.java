@@ -68,7 +68,7 @@ public record ServerComponents(
         ports.upstream,
         new ServerHealth(world, group, ports, state),
         state,
-        new WrittenTimeline(),
+        new WrittenTimeline(ports.directory.timelineFiles().folder(), name),
         new StandbyPosition(ports.directory.timelineFiles(), ports.queries::replayedTimeline),
         new Callbacks(scope, commands),
         new UserScripts(commands));

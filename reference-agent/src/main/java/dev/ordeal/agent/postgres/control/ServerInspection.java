@@ -153,6 +153,7 @@ public final class ServerInspection {
       return withoutAnswer(parts.state().get(), Optional.empty());
     }
     Optional<ControlData> control = parts.directory().control();
+    control.ifPresent(parts.written()::in);
     parts.state().ended(control.map(ControlData::isCleanlyStopped).orElse(true));
     return withoutAnswer(parts.state().get(), control);
   }

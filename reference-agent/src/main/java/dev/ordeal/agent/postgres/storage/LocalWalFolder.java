@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param folder {@code pg_wal}
  */
 public record LocalWalFolder(Path folder) implements WalFolder {
+  private static final String NOTE = ".ordeal-written";
   private static final String READY = ".ready";
   private static final String DONE = ".done";
 
@@ -88,6 +89,26 @@ public record LocalWalFolder(Path folder) implements WalFolder {
   public void dequeueHistory(int timeline) throws IOException {
     if (Files.deleteIfExists(status(timeline, READY))) {
       Files.write(status(timeline, DONE), new byte[0]);
+    }
+  }
+
+  @Override
+  public Optional<String> note() throws IOException {
+    Path file = folder.resolve(NOTE);
+    return Files.notExists(file) || Files.exists(folder.resolveSibling("backup_label"))
+        ? Optional.empty()
+        : Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+  }
+
+  @Override
+  public void writeNote(String text) throws IOException {
+    AtomicFile.writeWithoutFsync(folder.resolve(NOTE), text.getBytes(StandardCharsets.UTF_8), null);
+  }
+
+  @Override
+  public void deleteNote() throws IOException {
+    if (Files.exists(folder.resolve(NOTE))) {
+      Files.delete(folder.resolve(NOTE));
     }
   }
 

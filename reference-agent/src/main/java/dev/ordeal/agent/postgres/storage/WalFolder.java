@@ -32,6 +32,14 @@ public interface WalFolder {
   /** Marks the file as archived, if it is queued. */
   void dequeueHistory(int timeline) throws IOException;
 
+  /** The note of {@link WrittenTimeline}; empty in a base backup, whatever it contains. */
+  Optional<String> note() throws IOException;
+
+  /** Does not wait for the disk. */
+  void writeNote(String text) throws IOException;
+
+  void deleteNote() throws IOException;
+
   /** Whether there is a segment of one of {@code timelines}. */
   boolean hasSegmentOf(List<Integer> timelines) throws IOException;
 

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 final class SimulatedWalFolder implements WalFolder {
   private final SimulatedDataDirectory data;
   private final SortedMap<Integer, String> histories = new TreeMap<>();
+  private Optional<String> note = Optional.empty();
 
   SimulatedWalFolder(SimulatedDataDirectory data) {
     this.data = data;
@@ -73,6 +74,22 @@ final class SimulatedWalFolder implements WalFolder {
 
   void clear() {
     histories.clear();
+    deleteNote();
+  }
+
+  @Override
+  public Optional<String> note() {
+    return note;
+  }
+
+  @Override
+  public void writeNote(String text) {
+    note = Optional.of(text);
+  }
+
+  @Override
+  public void deleteNote() {
+    note = Optional.empty();
   }
 
   @Override
