@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -56,7 +57,7 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
   }
 
   Set<String> archived() throws SQLException {
-    return Set.copyOf(
+    return new TreeSet<>(
         primary.column(
             "SELECT left(name, -3) FROM pg_ls_dir('"
                 + FOLDER

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The WAL archive that all nodes share. Not simulated: the replay of its segments; a standby gets
@@ -18,7 +19,7 @@ public final class SimulatedArchive {
   }
 
   public Set<String> names() {
-    return Set.copyOf(files.keySet());
+    return new TreeSet<>(files.keySet());
   }
 
   /** Returns false if the file is archived already, with other content. */
