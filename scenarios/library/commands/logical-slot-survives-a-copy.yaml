@@ -47,10 +47,15 @@ steps:
         from pg_logical_slot_peek_changes('away', null, null) where data like '%INSERT%'
       result: 1 2
   - sql: { on: $copy, run: select pg_drop_replication_slot('away') }
-  - exec: { on: $copy, run: "curl -s localhost:8008/patroni | grep -F '\"lost_slots\":[\"away\"]'" }
+  - exec:
+      on: $copy
+      run: python3 -c "import json, urllib.request as u; print(*json.load(u.urlopen('http://localhost:8008/patroni'))['lost_slots'])"
+      result: away
     within: 20s
   - sql: { on: $copy, database: postgres, run: "select pg_create_logical_replication_slot('away', 'test_decoding')" }
-  - exec: { on: $copy, run: "curl -s localhost:8008/metrics | grep '^patroni_lost_slots.* 0$'" }
+  - exec:
+      on: $copy
+      run: python3 -c "import urllib.request as u; print(u.urlopen('http://localhost:8008/metrics').read().decode())" | grep '^patroni_lost_slots.* 0$'
     within: 20s
 promises:
   leaders-at-once: { at-most: 1 }
