@@ -165,16 +165,16 @@ final class ActionExecutor {
                     seen.store().timelines().claim(),
                     () -> keeper.view().id()));
       }
-      case Action.Clone(var source, var upstream, boolean baseBackup) -> {
+      case Action.Clone copy -> {
         pending.reinitialize(Optional.empty());
         yield begin(
             Job.Kind.CLONE,
             seen.wanted().reinitialize().isPresent() ? "reinitialize" : "bootstrap",
-            _ -> work.copy(source, upstream, baseBackup));
+            job -> work.copy(job, seen, copy));
       }
       case Action.ReplaceData replace ->
           work.replacementWaits(seen)
-              || begin(Job.Kind.CLONE, "bootstrap", _ -> work.replaceData(seen, replace));
+              || begin(Job.Kind.CLONE, "bootstrap", job -> work.replaceData(job, seen, replace));
       case Action.StartAsPrimary() -> {
         if (!rewriteKeyIfInDoubt(seen) || !keeper.guardServer(lease(seen))) {
           yield false;
@@ -190,7 +190,7 @@ final class ActionExecutor {
       }
       case Action.Rejoin(var upstream) ->
           work.rejoinWaits(seen)
-              || begin(Job.Kind.REJOIN, "start", _ -> work.rejoin(seen, upstream));
+              || begin(Job.Kind.REJOIN, "start", job -> work.rejoin(job, seen, upstream));
       case Action.Promote() -> {
         // A node that has just taken the key claimed the timeline in the same request.
         Optional<TimelineClaim> claimed =
@@ -213,6 +213,7 @@ final class ActionExecutor {
                     me, claim.timeline(), guarded, () -> promoting.isCurrent() && holdsLease()));
       }
       case Action.AbortPromotion() -> begin(Job.Kind.PROMOTE, "promotion", work::abortPromotion);
+      case Action.CancelCopy() -> done(jobs::cancelCopyOrRewind);
       case Action.InterruptJob() -> done(postgres::interrupt);
       case Action.HandOver(List<String> candidates) -> {
         agentState.remember(AgentMemory::withSteppedDown);
@@ -245,7 +246,7 @@ final class ActionExecutor {
             restarting -> {
               restarting.limitStart(timeout);
               if (seen.server().isDown() && !primary) {
-                work.rejoin(seen, upstream);
+                work.rejoin(restarting, seen, upstream);
               } else {
                 work.restart(
                     primary,
@@ -271,7 +272,7 @@ final class ActionExecutor {
       job.changeKind(Job.Kind.REJOIN);
       // Or the guardian would kill the replica at the deadline of the lease.
       keeper.releaseServer();
-      work.rejoin(seen, Optional.empty());
+      work.rejoin(job, seen, Optional.empty());
     }
   }
 

@@ -1,16 +1,20 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.Progress;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
  * A request to end the programs of one job. Unlike an interrupt it does not affect the job's file
- * operations and queries, so the job can still clean up.
+ * operations and queries, so the job can still clean up. The programs also report their progress
+ * here.
  */
 public final class Cancellation {
   private static final ScopedValue<Cancellation> CURRENT = ScopedValue.newInstance();
 
   private final AtomicInteger programs = new AtomicInteger();
+  private final AtomicInteger steps = new AtomicInteger();
   private volatile boolean requested;
 
   /** That of the calling job; outside a job, one that is never requested. */
@@ -41,6 +45,7 @@ public final class Cancellation {
   /** Runs a program that ends on request, unless the request has been made already. */
   public <T> T runProgram(Supplier<T> program) {
     programs.incrementAndGet();
+    progressed();
     try {
       check();
       return program.get();
@@ -51,5 +56,15 @@ public final class Cancellation {
 
   boolean hasProgram() {
     return programs.get() > 0;
+  }
+
+  /** Reports that a program has done some work. */
+  public void progressed() {
+    steps.incrementAndGet();
+  }
+
+  /** Empty while no program runs. */
+  Optional<Progress> progress() {
+    return hasProgram() ? Optional.of(new Progress(false, steps.get())) : Optional.empty();
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.Progress;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.Task;
@@ -44,6 +45,11 @@ final class JobRunner {
     return current.map(each -> each.job);
   }
 
+  /** A sample of the work of the running job's programs; empty if none runs. */
+  Optional<Progress> programProgress() {
+    return current.flatMap(each -> each.cancellation.progress());
+  }
+
   /** A running job, as seen by its own work. */
   final class RunningJob {
     private final List<Task> replaced;
@@ -72,7 +78,12 @@ final class JobRunner {
 
     /** Changes the kind of the work from now on. */
     void changeKind(Job.Kind kind) {
-      job = new Job(kind, job.what(), job.since());
+      job = new Job(kind, job.what(), job.since(), job.startTimeout(), job.source());
+    }
+
+    /** Names the member that the work may copy data from. */
+    void copiesFrom(String source) {
+      job = job.withSource(source);
     }
 
     /** Sets {@link Job#startTimeout}. */

@@ -99,7 +99,9 @@ final class Observer {
     this.peersAsked = serverAsked;
     this.serverQuery = new BoundedQuery<>(group, "inspect the server", this::inspect);
     this.walComparison = new WalComparisonQuery(parts.postgres(), group, parts.world().monotonic());
-    this.progress = new ProgressWatch(parts.identity().name(), parts.postgres()::progress);
+    this.progress =
+        new ProgressWatch(
+            parts.identity().name(), parts.postgres()::progress, jobs::programProgress);
     this.leaderLease = new LeaderLeaseQuery(parts, group);
     this.duplicateName = new DuplicateMemberName(parts, keeper::isOwn);
   }

@@ -100,10 +100,17 @@ public interface Postgres {
   }
 
   /** Whether the disk and the layout of the data allow {@link #copyBeside}; may be long. */
-  boolean canCopyBeside();
+  boolean canCopyBeside(boolean keepOld);
 
-  /** As {@link #baseBackupFrom}, but a failure or a crash leaves the old data as it was. */
-  void copyBeside(Member source);
+  /**
+   * As {@link #baseBackupFrom}, but a failure or a crash leaves the old data as it was.
+   *
+   * @param keepOld whether it is set aside afterwards
+   */
+  void copyBeside(Member source, boolean keepOld);
+
+  /** Refused if somebody has put files into the data directory since it was found without data. */
+  default void requireNoData() {}
 
   /** Whether a replica can be created without a leader. */
   default boolean copiesWithoutLeader() {

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Measures, once in each cycle, for how long the leader's work has made no progress. */
+/**
+ * Measures, once in each cycle, for how long the leader's work, or another node's copy or rewind,
+ * has made no progress.
+ */
 final class ProgressWatch {
   static final String PROMOTE = "promote";
 
@@ -20,24 +23,27 @@ final class ProgressWatch {
 
   private final String me;
   private final Supplier<Optional<Progress>> progress;
+  private final Supplier<Optional<Progress>> programs;
   private Optional<Job> watched = Optional.empty();
   private Optional<Progress> sample = Optional.empty();
   private Moment progressAt = new Moment(0);
   private int failedPromotions;
 
-  ProgressWatch(String me, Supplier<Optional<Progress>> progress) {
+  ProgressWatch(
+      String me, Supplier<Optional<Progress>> progress, Supplier<Optional<Progress>> programs) {
+    this.programs = programs;
     this.me = me;
     this.progress = progress;
   }
 
-  /** Empty without the leader key, without work, or if the progress is unknown. */
+  /** Empty without such work. Unknown progress counts as progress. */
   Optional<Stall> poll(
       Moment now, DynamicSettings settings, StoreView store, Server server, Optional<Job> job) {
     // A leader whose server is a replica is between two attempts at its promotion.
     boolean toBePromoted = server.isReplica() && settings.standbyCluster().isEmpty();
     Optional<Job> work =
         job.or(() -> Optional.of(new Job(Job.Kind.PROMOTE, PROMOTE, now)).filter(_ -> toBePromoted))
-            .filter(_ -> store.isLeader(me) && !settings.paused());
+            .filter(it -> (store.isLeader(me) || it.source().isPresent()) && !settings.paused());
     if (work.isEmpty()) {
       watched = Optional.empty();
       return Optional.empty();
@@ -49,7 +55,7 @@ final class ProgressWatch {
       failedPromotions = failedPromotions(store, server);
     }
     if (now.since(work.get().since()).compareTo(FIRST_SAMPLE) >= 0) {
-      Optional<Progress> fresh = progress.get();
+      Optional<Progress> fresh = (store.isLeader(me) ? progress : programs).get();
       if (fresh.isEmpty() || !fresh.equals(sample)) {
         progressAt = now;
       }

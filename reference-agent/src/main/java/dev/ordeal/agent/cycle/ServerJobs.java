@@ -77,26 +77,30 @@ final class ServerJobs {
     }
   }
 
-  void copy(Member source, Optional<Upstream> upstream, boolean baseBackup) {
+  void copy(JobRunner.RunningJob job, Observation seen, Action.Clone copy) {
     Postgres postgres = parts.postgres();
-    copyBy(baseBackup ? postgres::baseBackupFrom : postgres::copyFrom, source, upstream);
+    if (seen.server().isWithoutData()) {
+      postgres.requireNoData();
+    }
+    copyBy(job, copy.baseBackup() ? postgres::baseBackupFrom : postgres::copyFrom, copy);
   }
 
   boolean replacementWaits(Observation seen) {
     return replacements.waits(seen);
   }
 
-  void replaceData(Observation seen, Action.ReplaceData replace) {
-    Action.Clone copy = replace.copy();
+  void replaceData(JobRunner.RunningJob job, Observation seen, Action.ReplaceData replace) {
+    Postgres postgres = parts.postgres();
+    boolean keep = replace.old() == Action.ReplaceData.Old.SET_ASIDE;
     try {
-      if (parts.postgres().canCopyBeside()) {
-        copyBy(parts.postgres()::copyBeside, copy.source(), copy.upstream());
-      } else if (replace.mayErase()) {
-        copy(copy.source(), copy.upstream(), copy.baseBackup());
+      if (postgres.canCopyBeside(keep)) {
+        copyBy(job, source -> postgres.copyBeside(source, keep), replace.copy());
+      } else if (replace.old() == Action.ReplaceData.Old.MAY_BE_DELETED_FIRST) {
+        copy(job, seen, replace.copy());
       } else {
         throw new PortFailure.Refused(
-            "cannot keep the data during a new copy, and no other replica is streaming; run"
-                + " `patronictl reinit` to delete it");
+            "cannot keep the data during a new copy; free disk space, or run `patronictl reinit` to"
+                + " delete it");
       }
       replacements.succeeded();
     } catch (PortFailure e) {
@@ -105,12 +109,16 @@ final class ServerJobs {
     }
   }
 
-  private void copyBy(Consumer<Member> method, Member source, Optional<Upstream> upstream) {
+  private void copyBy(JobRunner.RunningJob job, Consumer<Member> method, Action.Clone copy) {
+    Member source = copy.source();
+    if (source.hasAddress()) {
+      job.copiesFrom(source.name());
+    }
     cycle.report(new Report.WalCompared(Optional.empty()));
     stopReplica();
     method.accept(source);
     parts.log().info("replica has been created from " + source.name());
-    parts.postgres().startAsReplica(upstream, START_LIMIT);
+    parts.postgres().startAsReplica(copy.upstream(), START_LIMIT);
   }
 
   private void stopReplica() {
@@ -123,7 +131,8 @@ final class ServerJobs {
     return rejoin.waits(seen);
   }
 
-  void rejoin(Observation seen, Optional<Upstream> upstream) {
+  void rejoin(JobRunner.RunningJob job, Observation seen, Optional<Upstream> upstream) {
+    seen.otherLeader().ifPresent(leader -> job.copiesFrom(leader.name()));
     rejoin.run(seen, upstream);
   }
 

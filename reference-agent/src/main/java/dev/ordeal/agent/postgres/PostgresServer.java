@@ -193,14 +193,22 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   }
 
   @Override
-  public boolean canCopyBeside() {
-    return tools.canCopyBeside();
+  public boolean canCopyBeside(boolean keepOld) {
+    return tools.canCopyBeside(keepOld);
   }
 
   @Override
-  public void copyBeside(Member source) {
-    tools.copyBeside(source);
+  public void copyBeside(Member source, boolean keepOld) {
+    tools.copyBeside(source, keepOld);
     parts.written().forget();
+  }
+
+  @Override
+  public void requireNoData() {
+    if (!parts.directory().state().isWithoutData()) {
+      throw new PortFailure.Refused(
+          "did not create a replica: the data directory is no longer empty");
+    }
   }
 
   @Override

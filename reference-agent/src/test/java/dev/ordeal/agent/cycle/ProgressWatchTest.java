@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ProgressWatchTest {
   private Optional<Progress> sample = Optional.of(new Progress(false, 1));
   private String leader = "node1";
-  private final ProgressWatch watch = new ProgressWatch("node1", () -> sample);
+  private final ProgressWatch watch = new ProgressWatch("node1", () -> sample, Optional::empty);
 
   private static Moment second(int number) {
     return new Moment(Duration.ofSeconds(number).toNanos());

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The leader's agent stops, with a {@code ttl} of 10 s, and its server needs 50 s to shut down. */
@@ -118,6 +119,7 @@ class SlowShutdownTest {
           "repeatedInspection" ->
           Optional.empty();
       case "pendingRestart" -> Map.of();
+      case "lostSlots" -> new TreeSet<String>();
       case "keepSlots" -> new TreeMap<>();
       case "timelineHistory" -> List.of();
       default -> false;

@@ -493,6 +493,11 @@ public final class Seen {
     return this;
   }
 
+  public Seen copying(String source) {
+    job = Optional.of(new Job(Job.Kind.CLONE, "bootstrap", NOW).withSource(source));
+    return this;
+  }
+
   Seen lastReadBefore(Duration time) {
     memory =
         new AgentMemory(

@@ -282,12 +282,12 @@ public interface DivergenceContract extends ServerFixture {
       Node one = Cluster.primary(place);
       Node two = place.two();
       Cluster.replica(place, two, one);
-      assertThat(two.postgres().canCopyBeside()).isTrue();
+      assertThat(two.postgres().canCopyBeside(false)).isTrue();
       two.postgres().stop(StopMode.FAST, LIMIT);
       Cluster.writes(one, 1);
-      two.postgres().copyBeside(one.member());
+      two.postgres().copyBeside(one.member(), false);
       one.kill();
-      assertThatThrownBy(() -> two.postgres().copyBeside(one.member()))
+      assertThatThrownBy(() -> two.postgres().copyBeside(one.member(), false))
           .isInstanceOf(PortFailure.Refused.class);
       two.postgres().startAsReplica(Optional.empty(), LIMIT);
       assertThat(two.rows()).containsExactly(1L);

@@ -83,6 +83,9 @@ public sealed interface Action {
   /** Ends the script, checkpoint or fast shutdown that the running job waits for. */
   record InterruptJob() implements Action {}
 
+  /** Ends the programs of the running copy or rewind, which then fails. */
+  record CancelCopy() implements Action {}
+
   /** Starts the next cycle at once. */
   record WakeUp() implements Action {}
 
@@ -121,12 +124,17 @@ public sealed interface Action {
     }
   }
 
-  /**
-   * Replaces data that nobody has asked to delete; it stays until the copy is complete.
-   *
-   * @param mayErase whether it may be deleted first if it cannot stay
-   */
-  record ReplaceData(Clone copy, boolean mayErase) implements Action {}
+  /** Replaces data that nobody has asked to delete; it stays until the copy is complete. */
+  record ReplaceData(Clone copy, Old old) implements Action {
+    /** What happens to the old data. */
+    public enum Old {
+      /** It is kept, since it has commits that the copy lacks. */
+      SET_ASIDE,
+      DELETED_AFTERWARDS,
+      /** The same, but the configuration allows to delete it first if it cannot stay. */
+      MAY_BE_DELETED_FIRST
+    }
+  }
 
   /** Starts a server that was the primary before it went down as the primary again. */
   record StartAsPrimary() implements Action {}

@@ -10,8 +10,22 @@ import java.util.Optional;
  * @param what as in Patroni's REST responses, {@code restart} for instance
  * @param startTimeout replaces {@code primary_start_timeout} for a restart that was requested with
  *     one
+ * @param source the member that it may copy data from
  */
-public record Job(Kind kind, String what, Moment since, Optional<Duration> startTimeout) {
+public record Job(
+    Kind kind,
+    String what,
+    Moment since,
+    Optional<Duration> startTimeout,
+    Optional<String> source) {
+  public Job(Kind kind, String what, Moment since, Optional<Duration> startTimeout) {
+    this(kind, what, since, startTimeout, Optional.empty());
+  }
+
+  public Job withSource(String member) {
+    return new Job(kind, what, since, startTimeout, Optional.of(member));
+  }
+
   public Job(Kind kind, String what, Moment since) {
     this(kind, what, since, Optional.empty());
   }

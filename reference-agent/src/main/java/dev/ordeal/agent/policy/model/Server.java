@@ -85,7 +85,12 @@ public record Server(
     VALID,
     /** Left by an interrupted copy or rewind. */
     UNFINISHED,
-    BROKEN
+    BROKEN;
+
+    /** Whether it has nothing that a copy could destroy. */
+    public boolean isWithoutData() {
+      return this == EMPTY || this == UNFINISHED;
+    }
   }
 
   /**
@@ -109,7 +114,7 @@ public record Server(
 
   /** Whether the server needs a copy before it can start. */
   public boolean isWithoutData() {
-    return data.directory == DataDirectory.EMPTY || data.directory == DataDirectory.UNFINISHED;
+    return data.directory.isWithoutData();
   }
 
   public boolean isRunning() {

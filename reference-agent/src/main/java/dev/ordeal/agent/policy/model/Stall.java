@@ -3,7 +3,7 @@ package dev.ordeal.agent.policy.model;
 import dev.ordeal.world.Moment;
 
 /**
- * The time without progress in the work of the node that holds the leader key.
+ * The time without progress in the leader's work, or in another node's copy or rewind.
  *
  * @param kind {@code PROMOTE} also between two attempts at a promotion
  * @param since when progress was last seen

@@ -30,6 +30,7 @@ public final class HaPolicy implements Policy {
           new LeadershipLost(),
           new ReplicaStarting(),
           new JobStalled(),
+          new SourceGone(),
           new JobInProgress(),
           new StoreUnreachable(),
           new Reinitialization(),

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy.rules;
 
 import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.Action.ReplaceData.Old;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
@@ -21,7 +22,9 @@ final class WalMissing extends Rule {
     super(
         "log-left-behind",
         "Reinitialize a replica if the leader no longer has the WAL that it needs and no archive is"
-            + " configured, or if both have written different timelines with the same number.");
+            + " configured, or if both have written different timelines with the same number. Its"
+            + " data stays until the copy is complete, or in the second case for good, unless"
+            + " remove_data_directory_* is set.");
   }
 
   @Override
@@ -37,18 +40,23 @@ final class WalMissing extends Rule {
     }
     String name = leader.get().name();
     Action.Clone copy = Reinitialization.copyOfLeader(seen, leader.get());
+    boolean mayRemove = seen.settings().rewind().mayRemoveData();
     if (duplicateTimeline) {
       return decide(
           "reinitializing from "
               + name
               + ": its timeline and mine have the same number but different WAL",
-          copy);
+          mayRemove ? copy : new Action.ReplaceData(copy, Old.SET_ASIDE));
     }
     // A former upstream says nothing about the WAL that the next one has.
     return ReplicationSources.upstream(seen).equals(seen.server().replication().upstream())
         ? decide(
             "reinitializing from " + name + ": it does not have the WAL that this replica needs",
-            new Action.ReplaceData(copy, anotherReplicaIsAhead(seen)))
+            new Action.ReplaceData(
+                copy,
+                mayRemove && anotherReplicaIsAhead(seen)
+                    ? Old.MAY_BE_DELETED_FIRST
+                    : Old.DELETED_AFTERWARDS))
         : Optional.empty();
   }
 

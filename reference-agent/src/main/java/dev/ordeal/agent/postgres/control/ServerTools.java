@@ -19,9 +19,9 @@ public interface ServerTools {
 
   void baseBackupFrom(Member source);
 
-  boolean canCopyBeside();
+  boolean canCopyBeside(boolean keepOld);
 
-  void copyBeside(Member source);
+  void copyBeside(Member source, boolean keepOld);
 
   /** Prepares a start as a standby; saves unarchived WAL if it will follow another server. */
   void beforeStandby(Optional<Upstream> source);

@@ -31,6 +31,9 @@ public final class ReplicaCreation {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaCreation.class);
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
 
+  /** How long pg_rewind and, at first, pg_basebackup may make no progress. */
+  static final Duration IDLE_LIMIT = Duration.ofMinutes(15);
+
   private final ServerSettings settings;
   private final DataDirectory directory;
   private final SlotCopies slotCopies;
@@ -39,6 +42,9 @@ public final class ReplicaCreation {
   private final ArchiveBacklog backlog;
   private final RewindProcedure rewind;
   private final StagedCopy staged;
+
+  /** Doubles when it is exceeded: a base backup begins with a spread checkpoint of any length. */
+  private volatile Duration backupIdleLimit = IDLE_LIMIT;
 
   public ReplicaCreation(ServerInstallation installation, ServerComponents parts) {
     this.settings = installation.settings();
@@ -72,25 +78,30 @@ public final class ReplicaCreation {
     backlog.resume();
   }
 
-  /** Whether {@link #copyBeside} is possible. These options write outside the new directory. */
-  public boolean canCopyBeside() {
+  /** Whether {@link #copyBeside} is possible. */
+  public boolean canCopyBeside(boolean keepOld) {
     ServerSettings.ReplicaMethods methods = settings.replicaMethods();
     return !methods.custom().keySet().containsAll(methods.inOrder())
-        && methods.baseBackupOptions().stream()
-            .noneMatch(option -> option.startsWith("--waldir") || option.startsWith("--tablespace"))
-        && staged.isPossible();
+        && !hasOption("--waldir")
+        && !hasOption("--tablespace")
+        && staged.isPossible(keepOld);
+  }
+
+  private boolean hasOption(String name) {
+    return settings.replicaMethods().baseBackupOptions().stream()
+        .anyMatch(it -> it.startsWith(name));
   }
 
   /**
    * As {@link #baseBackupFrom}, but the data directory stays as it is until the copy is complete.
    */
-  public void copyBeside(Member source) {
+  public void copyBeside(Member source, boolean keepOld) {
     creatingReplica(
         source,
         () -> {
           SortedMap<String, String> from = connection(source);
           extendSenderTimeout(from);
-          staged.replaceBy(target -> baseBackup(ConnectionStrings.text(from), target));
+          staged.replaceBy(target -> baseBackup(ConnectionStrings.text(from), target), keepOld);
         });
   }
 
@@ -178,19 +189,21 @@ public final class ReplicaCreation {
     PortFailure last =
         new PortFailure.Refused(
             "no usable method to create a replica; check create_replica_methods");
+    boolean mayDelete = !directory.state().isWithoutData();
     for (String method : methods) {
       PostgresTool.requireNotCanceled();
       try {
         CustomMethod custom = settings.replicaMethods().custom().get(method);
         if (custom == null) {
-          baseBackup(source);
+          baseBackup(source, mayDelete);
         } else {
-          overwrite(() -> runCustomMethod(custom, source));
+          overwrite(mayDelete, () -> runCustomMethod(custom, source));
         }
         return;
       } catch (PortFailure e) {
         LOG.warn("could not create a replica using method {}: {}", method, e.getMessage());
         last = e;
+        mayDelete = mayDelete && !directory.state().isWithoutData();
       }
     }
     throw last;
@@ -202,8 +215,15 @@ public final class ReplicaCreation {
     }
   }
 
-  private void overwrite(Runnable copy) {
+  /**
+   * @param mayDelete false once the directory has been without data: what appears then is somebody
+   *     else's
+   */
+  private void overwrite(boolean mayDelete, Runnable copy) {
     PostgresTool.requireNotCanceled();
+    if (!mayDelete) {
+      directory.requireNoData();
+    }
     directory.beginCopy();
     try {
       copy.run();
@@ -213,7 +233,7 @@ public final class ReplicaCreation {
     }
   }
 
-  private void baseBackup(Optional<SortedMap<String, String>> source) {
+  private void baseBackup(Optional<SortedMap<String, String>> source, boolean mayDelete) {
     if (source.isEmpty()) {
       throw new PortFailure.Refused(
           "cannot run pg_basebackup: the source has no known host; check"
@@ -221,19 +241,40 @@ public final class ReplicaCreation {
     }
     String from = ConnectionStrings.text(source.get());
     requireReachable(from);
-    overwrite(() -> {
-      directory.empty();
-      baseBackup(from, directory.path());
-    });
+    if (!hasOption("--tablespace")) {
+      directory.requireOwnTablespaceLocations();
+    }
+    boolean stages = !hasOption("--waldir") && !hasOption("--tablespace") && staged.canMoveIn();
+    overwrite(
+        mayDelete,
+        () -> {
+          directory.empty();
+          if (!stages) {
+            baseBackup(from, directory.path());
+          }
+        });
+    if (stages) {
+      // Whatever appears in the directory from now on is somebody else's, such as a restored
+      // backup.
+      directory.unfinished().end();
+      staged.fill(target -> baseBackup(from, target));
+    }
   }
 
   private void baseBackup(String from, Path target) {
     List<String> command =
         settings.command("pg_basebackup", "--pgdata=" + target, "-X", "stream", "--dbname=" + from);
     command.addAll(settings.replicaMethods().baseBackupOptions());
-    PostgresTool.work(command, passwordOf(settings.logins().replication()))
-        .untranslated()
-        .runOrFail();
+    try {
+      PostgresTool.work(command, passwordOf(settings.logins().replication()))
+          .untranslated()
+          .idleLimit(backupIdleLimit)
+          .runOrFail();
+    } catch (PortFailure.Unavailable e) {
+      PostgresTool.requireNotCanceled();
+      backupIdleLimit = backupIdleLimit.multipliedBy(2);
+      throw e;
+    }
   }
 
   /** Checks the source before deleting the local data, which may be the last copy. */

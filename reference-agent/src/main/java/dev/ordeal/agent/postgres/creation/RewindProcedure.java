@@ -125,6 +125,7 @@ final class RewindProcedure {
     installation.slotCopies().forget();
     PostgresTool.Result result =
         PostgresTool.work(command, variables)
+            .idleLimit(ReplicaCreation.IDLE_LIMIT)
             .untranslated()
             .onLine(line -> wrote.compareAndSet(false, line.contains(REWIND_WRITES)))
             .run();
@@ -179,7 +180,7 @@ final class RewindProcedure {
     boolean wasStandby = directory.hasStandbySignal();
     directory.writeStandbySignal(false);
     try {
-      PostgresTool.work(command, Map.of()).runOrFail();
+      PostgresTool.work(command, Map.of()).idleLimit(ReplicaCreation.IDLE_LIMIT).runOrFail();
     } finally {
       directory.writeStandbySignal(wasStandby);
     }

@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The logical slots of real servers. A statement about a slot has its own session, since it needs a
@@ -28,7 +29,7 @@ record JdbcLogicalSlots(ServerInstallation installation) implements LogicalSlotA
 
   @Override
   public Set<String> origins() throws SQLException {
-    return Set.copyOf(
+    return new TreeSet<>(
         installation
             .work()
             .rows(

@@ -52,13 +52,13 @@ final class LocalTools implements ServerTools {
   }
 
   @Override
-  public boolean canCopyBeside() {
-    return replicas.canCopyBeside();
+  public boolean canCopyBeside(boolean keepOld) {
+    return replicas.canCopyBeside(keepOld);
   }
 
   @Override
-  public void copyBeside(Member source) {
-    replicas.copyBeside(source);
+  public void copyBeside(Member source, boolean keepOld) {
+    replicas.copyBeside(source, keepOld);
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ public final class ChildProgram {
 
   private static final Duration POLL = Duration.ofMillis(50);
   private static final Duration POLL_DURING_OUTPUT = Duration.ofMillis(1);
+  private static final Duration MEASURE = Duration.ofSeconds(1);
   private static final Duration EXIT_AFTER_SIGNAL = Duration.ofSeconds(5);
   private static final Duration LAST_OUTPUT = Duration.ofMillis(500);
   private static final int ANSWER_BYTES = 1 << 20;
@@ -41,7 +43,7 @@ public final class ChildProgram {
   private Consumer<Process> onStart = _ -> {};
   private Optional<Duration> totalLimit = Optional.empty();
 
-  /** Long, since a program may wait for a spread checkpoint or for work on another host. */
+  /** Long, since a user's program may wait for work on another host. */
   private Duration idleLimit = Duration.ofHours(12);
 
   ChildProgram(List<String> command, Map<String, String> variables) {
@@ -180,10 +182,13 @@ public final class ChildProgram {
         throw new PortFailure.Unavailable(
             name + " timed out after " + now.since(began).toSeconds() + " s");
       }
-      if (now.isAfter(measured.plus(idleLimit.dividedBy(10)))) {
+      if (now.isAfter(measured.plus(Collections.min(List.of(idleLimit.dividedBy(10), MEASURE))))) {
         Optional<Long> before = activity;
         activity = ServerActivity.LOCAL.ofAll(PostgresTool.withDescendants(process.toHandle()));
         measured = now;
+        if (activity.isEmpty() || !activity.equals(before)) {
+          cancellation.progressed();
+        }
         if (!activity.equals(before)) {
           progressed = now;
         } else if (now.isAfter(progressed.plus(idleLimit))) {
@@ -194,6 +199,7 @@ public final class ChildProgram {
       }
       if (poll(process, output)) {
         progressed = WORLD.monotonic();
+        cancellation.progressed();
       }
     }
   }

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -166,18 +167,45 @@ public record DataDirectory(Path path) {
     if (Files.isSymbolicLink(path) || !externalFolders().isEmpty()) {
       throw new PortFailure.Refused(doubt + hint);
     }
-    Path kept =
-        Stream.iterate(1, number -> number + 1)
-            .map(number -> path.resolveSibling(path.getFileName() + ".kept-" + number))
-            .filter(each -> !Files.exists(each))
-            .findFirst()
-            .orElseThrow();
+    Path kept = nextKept();
     try {
       Files.move(path, kept, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new PortFailure.Refused(doubt + hint, e);
     }
     LOG.warn("{}; moved it to {}, which you can delete if you do not need it", doubt, kept);
+  }
+
+  /** The first free name for data that is set aside. */
+  Path nextKept() {
+    return Stream.iterate(1, number -> number + 1)
+        .map(number -> path.resolveSibling(path.getFileName() + ".kept-" + number))
+        .filter(each -> !Files.exists(each))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Refused unless the directory is empty or has only the files of an unfinished copy. */
+  public void requireNoData() {
+    if (!state().isWithoutData()) {
+      throw new PortFailure.Refused("did not create a replica: " + path + " is no longer empty");
+    }
+  }
+
+  /** Refused if pg_basebackup would find a tablespace location not empty after {@link #empty}. */
+  public void requireOwnTablespaceLocations() {
+    try {
+      List<Path> foreign = new ArrayList<>(new LinkedFolders(path).foreign());
+      foreign.removeAll(externalFolders());
+      if (!foreign.isEmpty()) {
+        throw new PortFailure.Refused(
+            "cannot run pg_basebackup: tablespace locations contain "
+                + foreign
+                + ", which this cluster does not own; move them away");
+      }
+    } catch (IOException e) {
+      throw FileFailure.of("read the tablespaces of " + path, e);
+    }
   }
 
   public int majorVersion() {
@@ -193,14 +221,16 @@ public record DataDirectory(Path path) {
   }
 
   /**
-   * Empties the directory and its external folders, since pg_basebackup refuses folders that are
-   * not empty, and sets the mode that PostgreSQL requires.
+   * Empties the directory and its own external folders, since pg_basebackup refuses folders that
+   * are not empty, and sets the mode that PostgreSQL requires.
    */
   public void empty() {
     try {
       Files.createDirectories(path);
       for (Path folder : externalFolders()) {
-        if (Files.isDirectory(folder)) {
+        if (LinkedFolders.isVersionDirectory(folder)) {
+          FileTree.delete(folder);
+        } else if (Files.isDirectory(folder)) {
           FileTree.empty(folder);
         }
       }
@@ -227,10 +257,10 @@ public record DataDirectory(Path path) {
     }
   }
 
-  private SortedSet<Path> externalFolders() {
+  SortedSet<Path> externalFolders() {
     try {
       SortedSet<Path> folders = new TreeSet<>(unfinished().externalFolders());
-      folders.addAll(new LinkedFolders(path).find().values());
+      folders.addAll(new LinkedFolders(path).owned());
       return folders;
     } catch (IOException e) {
       throw FileFailure.of("read the symbolic links in " + path, e);
@@ -309,20 +339,11 @@ public record DataDirectory(Path path) {
   /** Moves the data of a failed bootstrap aside, with its external folders. */
   public void setAside() {
     try {
-      Path failed = moveAside(path);
-      for (var linked : new LinkedFolders(failed).find().entrySet()) {
-        Path folder = moveAside(linked.getValue());
-        Files.delete(linked.getKey());
-        Files.createSymbolicLink(linked.getKey(), folder);
-      }
+      Path failed = path.resolveSibling(path.getFileName() + ".failed");
+      FileTree.delete(failed);
+      new LinkedFolders(Files.move(path, failed)).setAside();
     } catch (IOException e) {
       throw FileFailure.of("rename " + path + " after the failed bootstrap", e);
     }
-  }
-
-  private static Path moveAside(Path folder) throws IOException {
-    Path failed = folder.resolveSibling(folder.getFileName() + ".failed");
-    FileTree.delete(failed);
-    return Files.move(folder, failed);
   }
 }

@@ -3,21 +3,29 @@ package dev.ordeal.agent.postgres.storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Finds the external folders of a data directory: tablespaces, and {@code pg_wal} if initdb or
- * pg_basebackup ran with {@code --waldir}.
+ * pg_basebackup ran with {@code --waldir}. Clusters of different major versions can share the
+ * location of a tablespace; each owns a version directory in it.
  */
 record LinkedFolders(Path dataDirectory) {
+  private static final Pattern VERSION_DIRECTORY = Pattern.compile("PG_\\d+_\\d{9}");
 
   /** Link → existing folder. */
   SortedMap<Path, Path> find() throws IOException {
     SortedMap<Path, Path> found = new TreeMap<>();
-    for (Path link : links()) {
+    List<Path> links = new ArrayList<>(children(dataDirectory.resolve("pg_tblspc")));
+    links.add(dataDirectory.resolve("pg_wal"));
+    for (Path link : links) {
       if (Files.isSymbolicLink(link) && Files.isDirectory(link)) {
         found.put(link, link.toRealPath());
       }
@@ -25,14 +33,70 @@ record LinkedFolders(Path dataDirectory) {
     return found;
   }
 
-  private List<Path> links() throws IOException {
-    Path wal = dataDirectory.resolve("pg_wal");
-    Path tablespaces = dataDirectory.resolve("pg_tblspc");
-    if (!Files.isDirectory(tablespaces)) {
-      return List.of(wal);
+  /** The folders that belong to this cluster alone: its version directories and its WAL. */
+  SortedSet<Path> owned() throws IOException {
+    SortedSet<Path> owned = new TreeSet<>();
+    for (var linked : find().entrySet()) {
+      Path folder = linked.getValue();
+      owned.addAll(isWal(linked.getKey()) ? List.of(folder) : ownedIn(folder));
     }
-    try (Stream<Path> each = Files.list(tablespaces)) {
-      return Stream.concat(Stream.of(wal), each).toList();
+    return owned;
+  }
+
+  /** The entries of tablespace locations that do not belong to this cluster. */
+  List<Path> foreign() throws IOException {
+    List<Path> foreign = new ArrayList<>();
+    for (var linked : find().entrySet()) {
+      if (!isWal(linked.getKey())) {
+        foreign.addAll(children(linked.getValue()));
+      }
+    }
+    foreign.removeAll(owned());
+    return foreign;
+  }
+
+  /** Moves the external folders to {@code FOLDER.failed}, in place of earlier ones. */
+  void setAside() throws IOException {
+    for (var linked : find().entrySet()) {
+      Path folder = linked.getValue();
+      Path failed = folder.resolveSibling(folder.getFileName() + ".failed");
+      FileTree.delete(failed);
+      if (isWal(linked.getKey()) || children(folder).equals(ownedIn(folder))) {
+        Files.move(folder, failed);
+      } else {
+        Files.createDirectory(failed, FileTree.PRIVATE);
+        for (Path own : ownedIn(folder)) {
+          Files.move(own, failed.resolve(folder.relativize(own)));
+        }
+      }
+      Files.delete(linked.getKey());
+      Files.createSymbolicLink(linked.getKey(), failed);
+    }
+  }
+
+  static boolean isVersionDirectory(Path folder) {
+    return VERSION_DIRECTORY.matcher(String.valueOf(folder.getFileName())).matches();
+  }
+
+  private static boolean isWal(Path link) {
+    return link.endsWith("pg_wal");
+  }
+
+  /** None if the version of the cluster is unknown. */
+  private List<Path> ownedIn(Path location) throws IOException {
+    Path version = dataDirectory.resolve("PG_VERSION");
+    if (Files.notExists(version)) {
+      return List.of();
+    }
+    String prefix = "PG_" + Files.readString(version).strip() + "_";
+    return children(location).stream()
+        .filter(it -> isVersionDirectory(it) && String.valueOf(it.getFileName()).startsWith(prefix))
+        .toList();
+  }
+
+  private static List<Path> children(Path folder) throws IOException {
+    try (Stream<Path> each = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
+      return each.sorted().toList();
     }
   }
 }

@@ -28,6 +28,11 @@ public final class StagedCopy {
   /** As in Linux. */
   private static final int MOST_LINKS = 40;
 
+  /** Names in the staging folder for the replaced data, until it is deleted or set aside. */
+  private static final String OLD = "old";
+
+  private static final String KEPT = "kept";
+
   private final Path configured;
 
   /** Free bytes that an earlier copy has found too few. */
@@ -37,8 +42,25 @@ public final class StagedCopy {
     this.configured = dataDirectory;
   }
 
-  /** Whether there is room, and renaming the directory moves all of the data. */
-  public boolean isPossible() {
+  /** Whether one renaming moves all of the data. */
+  public boolean canMoveIn() {
+    try {
+      Path data = data();
+      return new DataDirectory(data).externalFolders().isEmpty()
+          && (Files.notExists(data)
+              || Files.getFileStore(data).equals(Files.getFileStore(data.resolveSibling("."))));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Whether {@link #replaceBy} is possible.
+   *
+   * @param keepOld whether the old data stays for good; there must be room for yet another copy
+   *     then, so that kept directories never fill the disk
+   */
+  public boolean isPossible(boolean keepOld) {
     removeLeftovers();
     try {
       if (!new LinkedFolders(data()).find().isEmpty()) {
@@ -48,7 +70,8 @@ public final class StagedCopy {
       Files.createDirectory(staging(), FileTree.PRIVATE);
       // Fails across mounts, as the renaming would.
       Files.createLink(staging().resolve("probe"), data().resolve("PG_VERSION"));
-      return data().toFile().getUsableSpace() > MARGIN * Math.max(tooLittle, size(data().toFile()));
+      long size = Math.max(tooLittle, size(data().toFile()));
+      return data().toFile().getUsableSpace() > MARGIN * size * (keepOld ? 2 : 1);
     } catch (IOException e) {
       LOG.info("cannot create a copy beside {}: {}", configured, e.toString());
       return false;
@@ -64,25 +87,44 @@ public final class StagedCopy {
   }
 
   /**
-   * Replaces the data of the stopped server.
+   * Fills the empty data directory, unless somebody else has begun to do so meanwhile.
    *
    * @param copy fills an empty directory, and flushes it to disk
    */
-  public void replaceBy(Consumer<Path> copy) {
+  public void fill(Consumer<Path> copy) {
     try {
-      Path fresh = Files.createDirectories(staging().resolve("new"), FileTree.PRIVATE);
-      long free = fresh.toFile().getUsableSpace();
+      Path fresh = complete(copy);
       try {
-        copy.accept(fresh);
-      } catch (PortFailure e) {
-        if (e.getMessage().contains("No space left")) {
-          tooLittle = free;
-        }
-        // Also empties the folders of tablespaces that only the source has.
+        // Fails if the target is not empty.
+        Files.move(fresh, data(), StandardCopyOption.ATOMIC_MOVE);
+      } catch (IOException e) {
         new DataDirectory(fresh).empty();
         throw e;
       }
-      Files.move(data(), staging().resolve("old"), StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.fsync(data().resolveSibling("."));
+    } catch (IOException e) {
+      throw FileFailure.of("move the new copy to " + configured, e);
+    } finally {
+      removeLeftovers();
+    }
+  }
+
+  /**
+   * Replaces the data of the stopped server, unless somebody else has changed it meanwhile.
+   *
+   * @param copy as in {@link #fill}
+   * @param keepOld whether the old data is set aside
+   */
+  public void replaceBy(Consumer<Path> copy, boolean keepOld) {
+    try {
+      String before = UnfinishedCopyMark.beside(data()).identity();
+      Path fresh = complete(copy);
+      if (!UnfinishedCopyMark.beside(data()).identity().equals(before)) {
+        new DataDirectory(fresh).empty();
+        throw new PortFailure.Refused(
+            "discarded the new copy: " + configured + " was changed in the meantime");
+      }
+      Files.move(data(), staging().resolve(keepOld ? KEPT : OLD), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw FileFailure.of("replace " + configured + " by a new copy", e);
     } finally {
@@ -90,11 +132,27 @@ public final class StagedCopy {
     }
   }
 
+  private Path complete(Consumer<Path> copy) throws IOException {
+    Path fresh = Files.createDirectories(staging().resolve("new"), FileTree.PRIVATE);
+    long free = fresh.toFile().getUsableSpace();
+    try {
+      copy.accept(fresh);
+      return fresh;
+    } catch (PortFailure e) {
+      if (e.getMessage().contains("No space left")) {
+        tooLittle = free;
+      }
+      // Also deletes the tablespaces that only the source has.
+      new DataDirectory(fresh).empty();
+      throw e;
+    }
+  }
+
   /** Moves the copy into place if the old data has made way for it; a crash may come in between. */
   public void finishExchange() {
     try {
       Path fresh = staging().resolve("new");
-      if (Files.exists(staging().resolve("old"))
+      if ((Files.exists(staging().resolve(OLD)) || Files.exists(staging().resolve(KEPT)))
           && Files.exists(fresh)
           && new DataDirectory(data()).state() == Server.DataDirectory.EMPTY) {
         Files.move(fresh, data(), StandardCopyOption.ATOMIC_MOVE);
@@ -105,12 +163,19 @@ public final class StagedCopy {
     }
   }
 
-  /** Deletes an incomplete copy, or the data that a complete one has replaced. */
+  /**
+   * Deletes an incomplete copy, and deletes or sets aside the data that a complete one has
+   * replaced.
+   */
   public void removeLeftovers() {
     finishExchange();
     try {
       // First, so that a partly deleted copy is never taken for a complete one.
-      FileTree.delete(staging().resolve("old"));
+      FileTree.delete(staging().resolve(OLD));
+      if (Files.exists(staging().resolve(KEPT))) {
+        Path kept = Files.move(staging().resolve(KEPT), new DataDirectory(data()).nextKept());
+        LOG.warn("moved the former data to {}, which you can delete if you do not need it", kept);
+      }
       FileTree.delete(staging());
     } catch (IOException e) {
       LOG.warn(

@@ -63,10 +63,14 @@ public record UnfinishedCopyMark(Path mark, Path data) {
       List<String> last = all.subList(all.lastIndexOf(INTERRUPTED) + 1, all.size());
       boolean sameControl = last.contains(control());
       boolean sameVersion = last.contains(version());
-      if (control().endsWith(MISSING) || (sameControl && sameVersion)) {
+      boolean ended = all.contains(INTERRUPTED) && last.size() == 2;
+      if (control().endsWith(MISSING)) {
+        // A restore that is still running has not written the control file either.
+        return ended && !sameVersion && !version().endsWith(MISSING) ? Writer.OTHER : Writer.AGENT;
+      }
+      if (sameControl && sameVersion) {
         return Writer.AGENT;
       }
-      boolean ended = all.contains(INTERRUPTED) && last.size() == 2;
       // A start of the inconsistent server also changes the control file.
       boolean replaced = last.contains(CONTROL + MISSING) || (!sameControl && !sameVersion);
       return ended && replaced ? Writer.OTHER : Writer.UNKNOWN;
@@ -94,7 +98,8 @@ public record UnfinishedCopyMark(Path mark, Path data) {
                 + Files.getAttribute(file, "creationTime"));
   }
 
-  private String identity() throws IOException {
+  /** Differs once the server has run, or the files have been replaced. */
+  String identity() throws IOException {
     return control() + "\n" + version() + "\n";
   }
 

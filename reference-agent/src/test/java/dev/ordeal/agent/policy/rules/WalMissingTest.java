@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.Settings;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import org.junit.jupiter.api.Test;
 
 class WalMissingTest {
@@ -32,7 +33,20 @@ class WalMissingTest {
     assertThat(seen.decision().actions())
         .singleElement()
         .isInstanceOfSatisfying(
-            Action.Clone.class, copy -> assertThat(copy.source().name()).isEqualTo("node2"));
+            Action.ReplaceData.class,
+            replace -> assertThat(replace.old()).isEqualTo(Action.ReplaceData.Old.SET_ASIDE));
+  }
+
+  @Test
+  void a_duplicate_timeline_is_deleted_if_the_configuration_says_so() {
+    assertThat(removing().namesake().decision().actions())
+        .singleElement()
+        .isInstanceOf(Action.Clone.class);
+  }
+
+  private static Seen removing() {
+    return Seen.replica()
+        .settings(Settings.rewinding(new DynamicSettings.Rewind(false, false, true)));
   }
 
   @Test
@@ -42,13 +56,15 @@ class WalMissingTest {
   }
 
   @Test
-  void data_may_be_erased_first_only_if_another_replica_is_ahead() {
-    assertThat(mayErase(Seen.replica().at(999))).isTrue();
-    assertThat(mayErase(Seen.replica().at(1000))).isFalse();
-    assertThat(mayErase(Seen.replica().at(999).without("node3"))).isFalse();
+  void data_may_be_erased_first_only_if_configured_and_another_replica_is_ahead() {
+    assertThat(mayErase(Seen.replica().at(999))).isFalse();
+    assertThat(mayErase(removing().at(999))).isTrue();
+    assertThat(mayErase(removing().at(1000))).isFalse();
+    assertThat(mayErase(removing().at(999).without("node3"))).isFalse();
   }
 
   private static boolean mayErase(Seen seen) {
-    return ((Action.ReplaceData) seen.leftBehind().decision().actions().getFirst()).mayErase();
+    return ((Action.ReplaceData) seen.leftBehind().decision().actions().getFirst()).old()
+        == Action.ReplaceData.Old.MAY_BE_DELETED_FIRST;
   }
 }

@@ -167,14 +167,15 @@ final class ReplicaCreationTest {
   }
 
   @Test
-  void an_interrupted_copy_leaves_the_data_unfinished() throws IOException {
+  void an_interrupted_copy_leaves_no_files() throws IOException {
     tool("pg_isready");
     String files = "cd \"${1#--pgdata=}\"; mkdir global; touch PG_VERSION global/pg_control";
     tool("pg_basebackup", files, "echo 'pg_basebackup: error: could not read COPY data'", "exit 1");
     assertThatThrownBy(() -> replicaCreation.copyFrom(Servers.member("node2", Map.of())))
         .isInstanceOf(PortFailure.class)
         .hasMessageContaining("COPY data");
-    assertThat(directory.state()).isEqualTo(Server.DataDirectory.UNFINISHED);
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.EMPTY);
+    assertThat(folder.resolve("data.ordeal-copy")).doesNotExist();
     tool("pg_basebackup", files);
     replicaCreation.copyFrom(Servers.member("node2", Map.of()));
     assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
@@ -182,14 +183,90 @@ final class ReplicaCreationTest {
 
   @Test
   void data_that_was_restored_after_a_failed_copy_is_valid() throws IOException {
-    tool("pg_isready");
-    tool("pg_basebackup", "touch \"${1#--pgdata=}/PG_VERSION\"", "exit 1");
-    assertThatThrownBy(() -> replicaCreation.copyFrom(Servers.member("node2", Map.of())))
-        .isInstanceOf(PortFailure.class);
+    failInPlace();
     assertThat(directory.state()).isEqualTo(Server.DataDirectory.UNFINISHED);
     Files.writeString(
         Files.createDirectory(directory.path().resolve("global")).resolve("pg_control"),
         "restored");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+  }
+
+  private void failInPlace() throws IOException {
+    tool(
+        "half",
+        "mkdir " + directory.path(),
+        "touch " + directory.path().resolve("PG_VERSION"),
+        "exit 1");
+    var method =
+        new CustomMethod(
+            "half",
+            folder.resolve("bin/half").toString(),
+            true,
+            false,
+            false,
+            false,
+            new TreeMap<>(),
+            List.of());
+    assertThatThrownBy(
+            () -> replicaCreationWith(method).copyFrom(Servers.member("node2", Map.of())))
+        .isInstanceOf(PortFailure.class);
+  }
+
+  @Test
+  void a_restore_that_has_begun_after_a_failed_copy_is_not_taken_for_its_remains()
+      throws IOException {
+    failInPlace();
+
+    Files.move(directory.path().resolve("PG_VERSION"), folder.resolve("former"));
+    Files.writeString(directory.path().resolve("PG_VERSION"), "17\n");
+
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.BROKEN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "1"})
+  void a_restore_that_begins_during_a_copy_loses_nothing(int exitCode) throws IOException {
+    Path restored = directory.path().resolve("restored");
+    directory.empty();
+    tool("pg_isready");
+    tool(
+        "pg_basebackup",
+        "touch " + restored + " \"${1#--pgdata=}/PG_VERSION\"",
+        "exit " + exitCode);
+
+    assertThatThrownBy(() -> replicaCreation.copyFrom(Servers.member("node2", Map.of())))
+        .isInstanceOf(PortFailure.class);
+
+    assertThat(directory.path().toFile().list()).containsExactly("restored");
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.BROKEN);
+  }
+
+  @Test
+  void a_restore_that_begins_just_before_a_copy_loses_nothing() throws IOException {
+    Path restored = directory.path().resolve("restored");
+    directory.empty();
+    tool("pg_isready", "touch " + restored);
+    tool("pg_basebackup");
+
+    assertThatThrownBy(() -> replicaCreation.copyFrom(Servers.member("node2", Map.of())))
+        .hasMessageContaining("no longer empty");
+
+    assertThat(restored).exists();
+  }
+
+  /** pg_basebackup would refuse the location, but only after the data was deleted. */
+  @Test
+  void a_shared_tablespace_location_prevents_a_base_backup() throws IOException {
+    Path other = Files.createDirectories(folder.resolve("space/PG_16_202307071"));
+    Files.createSymbolicLink(
+        Files.createDirectory(directory.path().resolve("pg_tblspc")).resolve("16385"),
+        folder.resolve("space"));
+    tool("pg_isready");
+    tool("pg_basebackup");
+
+    assertThatThrownBy(() -> replicaCreation.copyFrom(Servers.member("node2", Map.of())))
+        .hasMessageContaining(other.toString());
+
     assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
   }
 

@@ -223,8 +223,8 @@ class DataDirectoryTest {
     Files.createDirectories(data.resolve("pg_tblspc"));
     Files.writeString(data.resolve("PG_VERSION"), "17\n");
     for (String name : List.of(tablespace, externalWal)) {
-      Files.createDirectories(folder.resolve(name).resolve("PG_17/5"));
-      Files.writeString(folder.resolve(name).resolve("PG_17/5/16384"), "rows");
+      Files.createDirectories(folder.resolve(name).resolve("PG_17_202406281/5"));
+      Files.writeString(folder.resolve(name).resolve("PG_17_202406281/5/16384"), "rows");
     }
     Files.createSymbolicLink(data.resolve("pg_tblspc/16385"), folder.resolve(tablespace));
     Files.createSymbolicLink(data.resolve("pg_wal"), folder.resolve(externalWal));
@@ -240,6 +240,22 @@ class DataDirectoryTest {
     assertThat(folder.resolve("log")).isEmptyDirectory();
   }
 
+  @Test
+  void another_versions_directory_in_a_tablespace_location_is_neither_deleted_nor_moved()
+      throws IOException {
+    Path other = Files.createDirectories(folder.resolve("space/PG_16_202307071"));
+    DataDirectory data = withExternalFolders("space", "log");
+    data.beginCopy();
+    data.empty();
+    data.empty();
+    assertThat(folder.resolve("space").toFile().list()).containsExactly("PG_16_202307071");
+
+    withExternalFolders("space", "log").setAside();
+    assertThat(other).exists();
+    assertThat(folder.resolve("data.failed/pg_tblspc/16385/PG_17_202406281/5/16384"))
+        .hasContent("rows");
+  }
+
   /** pg_basebackup links a tablespace only after writing it. */
   @Test
   void external_folders_of_an_interrupted_copy_are_emptied_before_they_are_linked()
@@ -247,7 +263,8 @@ class DataDirectoryTest {
     DataDirectory data = withExternalFolders("space", "log");
     data.beginCopy();
     data.empty();
-    Files.createFile(folder.resolve("space/half"));
+    Files.createFile(
+        Files.createDirectory(folder.resolve("space/PG_17_202406281")).resolve("half"));
     data.beginCopy();
     data.empty();
     assertThat(folder.resolve("space")).isEmptyDirectory();
@@ -271,8 +288,9 @@ class DataDirectoryTest {
     assertThat(folder.resolve("data")).doesNotExist();
     assertThat(folder.resolve("space")).doesNotExist();
     assertThat(folder.resolve("log")).doesNotExist();
-    assertThat(folder.resolve("data.failed/pg_tblspc/16385/PG_17/5/16384")).hasContent("rows");
-    assertThat(folder.resolve("data.failed/pg_wal/PG_17/5/16384")).hasContent("rows");
+    assertThat(folder.resolve("data.failed/pg_tblspc/16385/PG_17_202406281/5/16384"))
+        .hasContent("rows");
+    assertThat(folder.resolve("data.failed/pg_wal/PG_17_202406281/5/16384")).hasContent("rows");
   }
 
   private List<String> histories() throws IOException {

@@ -41,24 +41,55 @@ final class StagedCopyTest {
 
   @Test
   void the_old_data_stays_in_place_until_the_copy_is_complete() {
-    staged.replaceBy(target -> {
-      fill(target, "new");
-      assertThat(link.resolve("PG_VERSION")).hasContent("old");
-    });
+    staged.replaceBy(
+        target -> {
+          fill(target, "new");
+          assertThat(link.resolve("PG_VERSION")).hasContent("old");
+        },
+        false);
     assertOnly("new");
   }
 
   @Test
   void a_copy_that_fills_the_disk_changes_nothing_and_is_not_repeated() {
-    assertThat(staged.isPossible()).isTrue();
+    assertThat(staged.isPossible(false)).isTrue();
     assertThatThrownBy(() ->
-            staged.replaceBy(target -> {
-              fill(target, "half");
-              throw new PortFailure.Refused("could not write: No space left on device");
-            }))
+            staged.replaceBy(
+                target -> {
+                  fill(target, "half");
+                  throw new PortFailure.Refused("could not write: No space left on device");
+                },
+                false))
         .hasMessageContaining("No space");
     assertOnly("old");
-    assertThat(staged.isPossible()).isFalse();
+    assertThat(staged.isPossible(false)).isFalse();
+  }
+
+  @Test
+  void data_with_commits_of_its_own_is_set_aside_even_after_a_crash() throws IOException {
+    staged.replaceBy(target -> fill(target, "new"), true);
+    fill(folder.resolve("disk.ordeal-copy/new"), "newer");
+    Files.move(disk, folder.resolve("disk.ordeal-copy/kept"));
+    staged.removeLeftovers();
+
+    assertThat(folder.resolve("disk.kept-1/PG_VERSION")).hasContent("old");
+    assertThat(folder.resolve("disk.kept-2/PG_VERSION")).hasContent("new");
+    assertThat(link.resolve("PG_VERSION")).hasContent("newer");
+  }
+
+  @Test
+  void data_that_is_restored_during_the_copy_is_not_replaced() {
+    assertThatThrownBy(() ->
+            staged.replaceBy(
+                target -> {
+                  fill(target, "new");
+                  assertThat(disk.toFile().renameTo(target.resolve("former").toFile())).isTrue();
+                  fill(disk, "restored");
+                },
+                false))
+        .hasMessageContaining("was changed");
+
+    assertOnly("restored");
   }
 
   @Test
@@ -79,7 +110,7 @@ final class StagedCopyTest {
   @Test
   void data_with_an_external_folder_cannot_be_exchanged() throws IOException {
     Files.createSymbolicLink(disk.resolve("pg_wal"), Files.createDirectory(folder.resolve("wal")));
-    assertThat(staged.isPossible()).isFalse();
+    assertThat(staged.isPossible(false)).isFalse();
   }
 
   /** Even root cannot delete a file by a path that exceeds {@code PATH_MAX}. */
@@ -89,10 +120,10 @@ final class StagedCopyTest {
     Files.createDirectories(folder.resolve("deep").resolve(half));
     Files.move(folder.resolve("deep"), Files.createDirectories(disk.resolve(half)).resolve("deep"));
     try {
-      staged.replaceBy(target -> fill(target, "new"));
+      staged.replaceBy(target -> fill(target, "new"), false);
       staged.removeLeftovers();
       assertThat(link.resolve("PG_VERSION")).hasContent("new");
-      assertThat(staged.isPossible()).isFalse();
+      assertThat(staged.isPossible(false)).isFalse();
     } finally {
       Files.move(folder.resolve("disk.ordeal-copy/old/" + half + "deep"), folder.resolve("deep"));
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.simulation.agent;
 
+import dev.ordeal.agent.cycle.Cancellation;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Upstream;
@@ -10,6 +11,7 @@ import dev.ordeal.simulation.network.Connection;
 import dev.ordeal.simulation.postgres.SimulatedDataDirectory;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import dev.ordeal.world.Mailbox;
+import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
 import java.net.URI;
 import java.time.Duration;
@@ -94,6 +96,21 @@ final class SimulatedReplicaCreation {
       server.data().beginCopy();
     }
     long end = world.nanos() + delays.nanos(duration);
+    try {
+      Optional<String> failure =
+          Cancellation.current().runProgram(() -> exchange(connection, connectionLost, end));
+      if (failure.isPresent() || !source.acceptsConnections()) {
+        throw new PortFailure.Refused(
+            tool + " failed: " + failure.orElse("the server has stopped"));
+      }
+    } finally {
+      connection.closeByClient();
+    }
+  }
+
+  /** Returns why the transfer has failed before {@code end}, if it has. */
+  private Optional<String> exchange(
+      Connection connection, Mailbox<String> connectionLost, long end) {
     Optional<String> failure = Optional.empty();
     while (failure.isEmpty() && world.nanos() < end) {
       // A request every 100 ms detects a source that does not respond.
@@ -102,14 +119,22 @@ final class SimulatedReplicaCreation {
       failure =
           connectionLost.take(
               Duration.ofNanos(Math.min(CHECK_INTERVAL_NANOS, end - world.nanos())));
-      if (failure.isEmpty() && answered.take(ANSWER_LIMIT).isEmpty()) {
+      if (failure.isEmpty() && !isAnswered(answered)) {
         failure = Optional.of("no answer");
       }
     }
-    if (failure.isPresent() || !source.acceptsConnections()) {
-      connection.closeByClient();
-      throw new PortFailure.Refused(tool + " failed: " + failure.orElse("the server has stopped"));
+    return failure;
+  }
+
+  private boolean isAnswered(Mailbox<Boolean> answered) {
+    Moment end = world.monotonic().plus(ANSWER_LIMIT);
+    while (world.monotonic().isBefore(end)) {
+      Cancellation.current().check();
+      if (answered.take(Duration.ofNanos(CHECK_INTERVAL_NANOS)).isPresent()) {
+        Cancellation.current().progressed();
+        return true;
+      }
     }
-    connection.closeByClient();
+    return false;
   }
 }

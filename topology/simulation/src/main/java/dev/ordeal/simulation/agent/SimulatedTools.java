@@ -55,12 +55,12 @@ record SimulatedTools(
   }
 
   @Override
-  public boolean canCopyBeside() {
+  public boolean canCopyBeside(boolean keepOld) {
     return !server.disk().isFull();
   }
 
   @Override
-  public void copyBeside(Member source) {
+  public void copyBeside(Member source, boolean keepOld) {
     creatingReplica(source, true);
   }
 

@@ -96,7 +96,7 @@ final class CommittedRows {
   }
 
   Set<String> origins() {
-    return Set.copyOf(origins);
+    return new TreeSet<>(origins);
   }
 
   long register(String key) {
