@@ -18,6 +18,8 @@ steps:
     power-off: leader
   - delete-keys: status
   - maintenance: off
+  - after: 10s
+    failover: { to: any-replica }
   - expect: { leader: another-node }
     within: 40s
   - wait: 10s

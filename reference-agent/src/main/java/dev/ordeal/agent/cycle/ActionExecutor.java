@@ -5,6 +5,7 @@ import static dev.ordeal.agent.policy.model.Comparables.max;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.AgentMemory;
 import dev.ordeal.agent.policy.model.Decision;
+import dev.ordeal.agent.policy.model.Epoch;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
@@ -123,6 +124,12 @@ final class ActionExecutor {
       case Action.ClearFailover(long revision) -> dcs.clearFailover(revision);
       case Action.WriteSync(var state) -> dcs.writeSync(state, me).isPresent();
       case Action.DeleteSync(long revision) -> dcs.deleteSync(revision, me);
+      case Action.BeginEpoch(String leader) ->
+          wake(
+              dcs.beginEpoch(
+                  new Epoch(seen.record().epoch() + 1, seen.store().epoch().revision()), leader));
+      case Action.MarkUnfenced() -> dcs.markUnfenced(seen.store().leader().orElseThrow());
+      case Action.ClearUnfenced() -> dcs.clearUnfenced(seen.store());
       case Action.WriteHistory() -> keys.writeHistory(seen);
       case Action.WriteFailsafe(Map<String, String> addresses) -> dcs.writeFailsafe(addresses, me);
       case Action.WriteStatus() -> keys.writeStatus(seen);

@@ -1,6 +1,8 @@
 package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.CyclePace;
+import dev.ordeal.agent.policy.election.Precedence;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
@@ -41,6 +43,7 @@ public final class Agent {
   private final ActionExecutor actor;
   private final AgentRequests requests;
   private final MemberKey memberKey;
+  private final RecordKeeper recordKeeper;
   private final CycleSleep cycleSleep;
   private final LogicalSlotTask logicalSlots;
   private final LeaderProbe leaderProbe;
@@ -60,6 +63,9 @@ public final class Agent {
     this.wakes = world.mailbox();
     this.agentState = new AgentState(channel, world.wallClock(), world.monotonic());
     parts.postgres().keptConfiguration().ifPresent(agentState::startWith);
+    ClusterRecord saved = parts.postgres().savedRecord().orElse(ClusterRecord.NONE);
+    agentState.startWith(saved);
+    this.recordKeeper = new RecordKeeper(parts, group, saved);
     this.keeper =
         new LeaseKeeper(
             world,
@@ -197,6 +203,7 @@ public final class Agent {
     }
     updateRole(seen, MemberValue.role(seen, channel.role().current()));
     agentState.remember(seen);
+    recordKeeper.keep(agentState.memory().store().record());
     publish(seen, decision, seen.isNamedLeader(), seen.job().isPresent());
     leaderProbe.keep(seen);
     isolation.keep(seen);
@@ -306,7 +313,7 @@ public final class Agent {
     requests.publish(
         new NodeSnapshot(
             seen.settings(),
-            seen.tags(),
+            Precedence.reportedTags(seen),
             agentState.storeIfSeen(),
             agentState.storeRead(),
             seen.server(),

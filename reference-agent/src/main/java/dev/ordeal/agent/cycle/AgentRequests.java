@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static dev.ordeal.agent.policy.model.Comparables.max;
 
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.Member;
@@ -175,6 +176,11 @@ final class AgentRequests implements Requests {
       withdrawIfUnchanged(last);
     }
     return published.last();
+  }
+
+  @Override
+  public ClusterRecord record() {
+    return cycle.published().record();
   }
 
   @Override

@@ -2,8 +2,10 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.MemoryUpdate;
 import dev.ordeal.agent.policy.model.AgentMemory;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.NameHolder;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StoreMemory;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.replication.SlotRetention;
@@ -62,7 +64,9 @@ final class AgentState {
   }
 
   private void publish() {
-    channel.publish(new CycleChannel.Published(store, storeReachable(), nameHolder, retention));
+    channel.publish(
+        new CycleChannel.Published(
+            store, storeReachable(), nameHolder, retention, memory.store().record()));
   }
 
   // The store.
@@ -96,7 +100,7 @@ final class AgentState {
    * @param sent when the read began
    */
   void storeAnswered(StoreView fresh, Instant wallClock, Moment sent) {
-    store = fresh;
+    store = storeReachable() ? fresh.withLastValidValues(store) : fresh;
     storeSeen = true;
     storeRead = new NodeSnapshot.StoreRead(true, wallClock, sent);
     configuration = fresh.configuration().value().or(() -> configuration);
@@ -141,6 +145,12 @@ final class AgentState {
 
   // The memory of the policy.
 
+  /** Continues from the record that an earlier agent of this node has saved. */
+  void startWith(ClusterRecord saved) {
+    memory = memory.with(StoreMemory.of(saved));
+    publish();
+  }
+
   AgentMemory memory() {
     return memory;
   }
@@ -149,8 +159,8 @@ final class AgentState {
     memory = MemoryUpdate.after(seen);
     if (seen.storeReachable()) {
       retention = retention.after(seen);
-      publish();
     }
+    publish();
   }
 
   void remember(UnaryOperator<AgentMemory> change) {

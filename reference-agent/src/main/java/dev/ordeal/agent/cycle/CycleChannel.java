@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.NameHolder;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.replication.SlotRetention;
@@ -13,7 +14,8 @@ final class CycleChannel {
   private final PublishedRole role = new PublishedRole();
 
   private volatile Published published =
-      new Published(StoreView.EMPTY, false, NameHolder.THIS_NODE, SlotRetention.UNKNOWN);
+      new Published(
+          StoreView.EMPTY, false, NameHolder.THIS_NODE, SlotRetention.UNKNOWN, ClusterRecord.NONE);
 
   /**
    * The part of {@link AgentState} that other tasks need.
@@ -21,7 +23,11 @@ final class CycleChannel {
    * @param store as last read
    */
   record Published(
-      StoreView store, boolean storeReachable, NameHolder nameHolder, SlotRetention retention) {}
+      StoreView store,
+      boolean storeReachable,
+      NameHolder nameHolder,
+      SlotRetention retention,
+      ClusterRecord record) {}
 
   Published published() {
     return published;

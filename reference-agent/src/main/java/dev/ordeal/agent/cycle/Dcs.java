@@ -2,10 +2,12 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.Epoch;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.RemainingLease;
 import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
@@ -51,14 +53,16 @@ public interface Dcs {
 
   /**
    * Makes the renewal that has just succeeded known to the other members. With {@link
-   * StoreCapability#LEASE_LEFT} they can ask for it, so this does nothing and returns true.
+   * StoreCapability#LEASE_LEFT} they can ask for it, so this does nothing and returns true unless
+   * it is late.
    *
+   * @param late see {@link RemainingLease#lateAfter}
    * @return false if the lease does not hold the leader key; the renewal must then not extend the
    *     deadline of a server that accepts writes
    * @throws PortFailure.Refused if the lease has lost the leader key, and no read has shown that
    *     yet
    */
-  boolean recordRenewal(LeaseId lease);
+  boolean recordRenewal(LeaseId lease, boolean late);
 
   /**
    * Minimum remaining time of a lease without a renewal, counted from the sending of this query, in
@@ -184,6 +188,21 @@ public interface Dcs {
    * leader key.
    */
   boolean deleteSync(long revision, String leader);
+
+  /**
+   * Writes {@code epoch} where its revision is still that of {@code next}, and {@code leader} holds
+   * the leader key.
+   */
+  boolean beginEpoch(Epoch next, String leader);
+
+  /**
+   * Writes {@code unfenced} where the leader key is still {@code held}. Releasing that key deletes
+   * it.
+   */
+  boolean markUnfenced(LeaderKey held);
+
+  /** Deletes {@code unfenced} where that key and {@code config} are still as in {@code seen}. */
+  boolean clearUnfenced(StoreView seen);
 
   /**
    * Calls {@code onChange} for every change of a key of the cluster, with the key's name below the

@@ -3,6 +3,7 @@ package dev.ordeal.agent.cycle;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.UnreadableKey;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,7 +36,10 @@ record DerivedKeys(AgentParts parts, AgentState agentState, PositionPace statusP
             seen.server().wal().position(),
             SlotPositions.of(seen, agentState.slots()),
             agentState.retention().published(seen));
-    ClusterStatus stored = seen.store().status();
+    ClusterStatus stored =
+        seen.store().isUnreadable(UnreadableKey.STATUS)
+            ? ClusterStatus.UNKNOWN
+            : seen.store().status();
     Duration interval = seen.settings().timing().loopWait();
     if (status.equals(stored)
         || (status.onlyAdvances(stored)

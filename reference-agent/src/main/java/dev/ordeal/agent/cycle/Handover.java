@@ -139,15 +139,11 @@ final class Handover {
   /**
    * The request, if it is to be canceled unless a candidate has the shutdown checkpoint. A manual
    * failover may lose writes, a synchronous standby has all acknowledged ones, and a server that
-   * could not write the checkpoint to its full disk cannot go on as the primary. If the only voter
-   * released the key, no node but itself could be elected.
+   * could not write the checkpoint to its full disk cannot go on as the primary.
    */
   private static Optional<ManualFailover> needsAllWal(Observation seen, Optional<Lsn> end) {
-    return seen.store()
-        .failover()
-        .filter(request ->
-            Switchovers.isOnlyVoter(seen)
-                || (request.isSwitchover() && !seen.settings().isSynchronous()))
+    return seen.dueRequest()
+        .filter(request -> request.isSwitchover() && !seen.settings().isSynchronous())
         .filter(_ -> end.isPresent() || !seen.server().data().diskFull());
   }
 

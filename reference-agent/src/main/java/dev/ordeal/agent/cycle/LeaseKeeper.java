@@ -5,6 +5,7 @@ import static dev.ordeal.agent.policy.model.Comparables.min;
 
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.LeaseView;
+import dev.ordeal.agent.policy.model.RemainingLease;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
@@ -314,7 +315,9 @@ final class LeaseKeeper {
       if (id.isEmpty() || !terms.requested().equals(timeToLive)) {
         grant(sent, ahead);
       } else if (dcs.renewLease(id.get())) {
-        boolean recorded = dcs.recordRenewal(id.get());
+        boolean late =
+            world.monotonic().isAfter(renewalSent.plus(RemainingLease.lateAfter(terms.reliedOn())));
+        boolean recorded = dcs.recordRenewal(id.get(), late);
         boolean hadLapsed = !view.holds(world.monotonic());
         if (countRenewal(recorded, id.get(), sent, ahead) && hadLapsed) {
           onChange.run();

@@ -102,7 +102,10 @@ final class MemberValue {
         before == MemberRole.DEMOTED
             || seen.job().filter(job -> job.kind() == Job.Kind.DEMOTE).isPresent();
     boolean staysPrimary =
-        seen.memory().server().wasPrimary() && !givingUp && !seen.isStandbyCluster();
+        seen.memory().server().wasPrimary()
+            && (seen.leads() || server.mayTakeWrites())
+            && !givingUp
+            && !seen.isStandbyCluster();
     if (seen.isNamedLeader()) {
       return staysPrimary ? MemberRole.PRIMARY : demoted(before);
     }

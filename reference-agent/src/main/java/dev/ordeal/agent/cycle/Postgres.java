@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.HistoryLine;
@@ -71,6 +72,12 @@ public interface Postgres {
 
   /** The last saved dynamic configuration. */
   Optional<Map<String, Object>> keptConfiguration();
+
+  /** Saves the record beside the data directory; blocks until it is on disk. */
+  void saveRecord(ClusterRecord record);
+
+  /** The last saved record; empty if there is none. */
+  Optional<ClusterRecord> savedRecord();
 
   /** Parameters that wait for a restart: name → {@code old_value}, {@code new_value}. */
   Map<String, Map<String, String>> pendingRestart();

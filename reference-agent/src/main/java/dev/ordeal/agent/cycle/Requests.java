@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.PeerAnswer;
@@ -13,6 +14,9 @@ import java.util.Optional;
 public interface Requests {
   /** The last published snapshot. */
   NodeSnapshot snapshot();
+
+  /** The newest state of the cluster that this node knows. */
+  ClusterRecord record();
 
   /**
    * The next snapshot after {@code known}; {@code known} if none is published within {@code limit}.

@@ -1,14 +1,13 @@
 package dev.ordeal.agent.peers;
 
 import dev.ordeal.agent.cycle.Addressee;
-import dev.ordeal.agent.cycle.Timestamps;
+import dev.ordeal.agent.cycle.RecordFormat;
 import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Lsn;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,24 +45,12 @@ final class PeerStatus {
         Coercion.truth(status.get("watchdog_failed"), false),
         Coercion.truth(status.get("disk_full"), false),
         Coercion.truth(Coercion.map(status.get("impairment")).get("prevents_service"), false),
-        streamed(status, wal));
-  }
-
-  private static PeerAnswer.Streamed streamed(Map<String, Object> status, Map<String, Object> wal) {
-    if (isAfter(number(wal, "received_location"), number(wal, "replayed_location"))) {
-      return PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED;
-    }
-    return isAfter(time(wal, "replayed_timestamp"), time(status, "postmaster_start_time"))
-        ? PeerAnswer.Streamed.REPLAYED_NEWER_COMMIT
-        : PeerAnswer.Streamed.UNKNOWN;
-  }
-
-  private static <T extends Comparable<T>> boolean isAfter(Optional<T> one, Optional<T> other) {
-    return one.isPresent() && other.isPresent() && one.get().compareTo(other.get()) > 0;
-  }
-
-  private static Optional<Instant> time(Map<String, Object> object, String field) {
-    return Optional.ofNullable(object.get(field)).map(Coercion::text).flatMap(Timestamps::parse);
+        number(wal, "received_location")
+            .flatMap(received ->
+                number(wal, "replayed_location")
+                    .filter(replayed -> received.compareTo(replayed) > 0))
+            .isPresent(),
+        RecordFormat.read(Coercion.map(status.get(RecordFormat.FIELD))));
   }
 
   private static Optional<Lsn> greater(Map<String, Object> wal, String one, String other) {

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.policy;
 
+import dev.ordeal.agent.policy.election.Election;
 import dev.ordeal.agent.policy.model.AgentMemory;
 import dev.ordeal.agent.policy.model.AgentMemory.FailedPromotion;
 import dev.ordeal.agent.policy.model.AgentMemory.Failures;
@@ -15,6 +16,7 @@ import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.RemainingLease;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StoreMemory;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
@@ -23,8 +25,6 @@ import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.world.Moment;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Computes the agent's next memory from the last observation. Pure. */
@@ -41,7 +41,9 @@ public final class MemoryUpdate {
         TakeoverDelay.after(seen),
         before.takeUnanswered() && !seen.server().isPrimary(),
         synchronous(seen),
-        BallotMemory.after(seen));
+        BallotMemory.after(seen),
+        StoreMemory.after(seen),
+        Election.race(seen));
   }
 
   private static OwnServer server(Observation seen) {
@@ -76,13 +78,9 @@ public final class MemoryUpdate {
     Optional<Moment> unpromotedSince = LeaderToBePromoted.since(seen);
     return seen.storeReachable() && seen.store().leader().isPresent()
         ? new LastLeader(
-            seen.store().leader().map(LeaderKey::name),
-            addresses(seen),
-            RemainingLease.after(seen),
-            unpromotedSince)
+            seen.store().leader().map(LeaderKey::name), RemainingLease.after(seen), unpromotedSince)
         : new LastLeader(
             before.name().or(() -> leaderBeforeFirstRead(seen)),
-            before.members(),
             before.leaseLeft(),
             unpromotedSince);
   }
@@ -160,12 +158,6 @@ public final class MemoryUpdate {
         : Optional.empty();
   }
 
-  private static SortedMap<String, String> addresses(Observation seen) {
-    SortedMap<String, String> addresses = new TreeMap<>();
-    seen.store().members().values().forEach(each -> addresses.put(each.name(), each.apiUrl()));
-    return addresses;
-  }
-
   private static Optional<Moment> leavingSince(Observation seen) {
     return SynchronousStandbyExit.isLeaving(seen)
         ? seen.memory().synchronous().leavingSince().or(() -> Optional.of(seen.now()))
@@ -181,7 +173,7 @@ public final class MemoryUpdate {
     SyncState sync = seen.store().sync();
     return !seen.storeReachable() || sync.namesOnly(seen.me())
         ? seen.memory().synchronous().keyReplaced()
-        : Optional.of(sync).filter(SyncState::exists);
+        : Optional.of(sync).filter(_ -> sync.exists() && !seen.isSyncLost());
   }
 
   private static boolean namesChanged(Observation seen) {

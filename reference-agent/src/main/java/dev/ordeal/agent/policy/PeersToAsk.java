@@ -28,7 +28,8 @@ public final class PeersToAsk {
     if (!needed || !seen.storeReachable()) {
       return new TreeMap<>();
     }
-    SortedMap<String, String> addresses = new TreeMap<>(seen.memory().lastLeader().members());
+    SortedMap<String, String> addresses = new TreeMap<>();
+    seen.record().members().forEach((name, address) -> addresses.put(name, address.apiUrl()));
     seen.store().members().values().forEach(each -> addresses.put(each.name(), each.apiUrl()));
     seen.store().failsafe().forEach(addresses::putIfAbsent);
     addresses.remove(seen.me());
@@ -61,12 +62,12 @@ public final class PeersToAsk {
     if (!seen.isNamedLeader()) {
       return false;
     }
-    if (RestoredLeaderKey.heldSince(seen).isPresent()) {
+    if (RestoredLeaderKey.needsPeers(seen)) {
       return true;
     }
     boolean atOnce = seen.settings().failover().primaryStartTimeout().isZero();
     boolean downOrStarting = !seen.server().isRunning();
-    return seen.store().failover().isPresent() && HandoverInProgress.leadsByServer(seen)
+    return seen.dueRequest().isPresent() && HandoverInProgress.leadsByServer(seen)
         || DiskFull.concerns(seen)
         || ServerSilent.concerns(seen)
         || downOrStarting && (atOnce || seen.memory().server().startedAt().isPresent());

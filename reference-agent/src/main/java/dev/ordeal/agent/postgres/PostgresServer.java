@@ -4,6 +4,7 @@ import dev.ordeal.agent.cycle.LivenessProbe;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.cycle.Postgres;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.StandbyCluster;
 import dev.ordeal.agent.policy.model.HistoryLine;
@@ -158,6 +159,16 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   @Override
   public Optional<Map<String, Object>> keptConfiguration() {
     return parts.directory().kept();
+  }
+
+  @Override
+  public void saveRecord(ClusterRecord record) {
+    parts.directory().saveRecord(record);
+  }
+
+  @Override
+  public Optional<ClusterRecord> savedRecord() {
+    return parts.directory().savedRecord();
   }
 
   @Override

@@ -86,7 +86,8 @@ public final class RestApi {
     NodeSnapshot snapshot = requests.snapshot();
     return switch (request.resource()) {
       case "patroni" ->
-          RestResponse.json(200, StatusBody.of(identity, node(requests::currentServerStatus)));
+          RestResponse.json(
+              200, StatusBody.of(identity, node(requests::currentServerStatus), requests.record()));
       case "cluster" ->
           RestResponse.json(200, ClusterBody.of(identity, snapshot, requests.memberValues()));
       case "history" -> RestResponse.json(200, history(snapshot));

@@ -3,8 +3,10 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.configuration.TagRules;
 import dev.ordeal.agent.cycle.MemberIdentity;
 import dev.ordeal.agent.cycle.NodeSnapshot;
+import dev.ordeal.agent.cycle.RecordFormat;
 import dev.ordeal.agent.cycle.ServerStatus;
 import dev.ordeal.agent.cycle.Timestamps;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.names.Lsn;
@@ -19,6 +21,16 @@ import org.jspecify.annotations.Nullable;
 /** The body of {@code /patroni} and of the health checks. Flags that are false are omitted. */
 final class StatusBody {
   private StatusBody() {}
+
+  /** With the record that other members need for an election. */
+  static Map<String, @Nullable Object> of(
+      MemberIdentity identity, NodeStatus node, ClusterRecord record) {
+    Map<String, @Nullable Object> body = of(identity, node);
+    if (record.leader().isPresent()) {
+      body.put(RecordFormat.FIELD, RecordFormat.written(record));
+    }
+    return body;
+  }
 
   static Map<String, @Nullable Object> of(MemberIdentity identity, NodeStatus node) {
     NodeSnapshot snapshot = node.snapshot();

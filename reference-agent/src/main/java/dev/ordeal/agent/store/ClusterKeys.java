@@ -8,6 +8,8 @@ package dev.ordeal.agent.store;
 public record ClusterKeys(String prefix) {
   public static final String MEMBERS = "members/";
   static final String RENEWED = "renewed";
+  static final String EPOCH = "epoch";
+  static final String UNFENCED = "unfenced";
 
   /** Uses the prefix {@code /<namespace>/<scope>/} without repeated slashes. */
   public static ClusterKeys of(String namespace, String scope) {

@@ -6,6 +6,7 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.Epoch;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
@@ -20,6 +21,7 @@ import dev.ordeal.agent.store.KeyValueStore.Outcome;
 import dev.ordeal.agent.store.KeyValueStore.Write;
 import dev.ordeal.world.World;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,8 +94,8 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
   }
 
   @Override
-  public boolean recordRenewal(LeaseId lease) {
-    return recorder.record(lease, renewalLimit);
+  public boolean recordRenewal(LeaseId lease, boolean late) {
+    return recorder.record(lease, late, renewalLimit);
   }
 
   @Override
@@ -234,18 +236,23 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
   @Override
   public boolean releaseLeaderKey(String name) {
     // Compare the revision instead of the name: a delayed request must not release a newer key.
-    return read()
-        .leader()
+    StoreView view = read();
+    return view.leader()
         .filter(held -> held.name().equals(name))
-        .filter(held -> recorder.changeLeaderKey(LeaseId.NONE, () -> release(held)))
+        .filter(held ->
+            recorder.changeLeaderKey(
+                LeaseId.NONE, () -> release(held, view.unfenced().isPresent())))
         .isPresent();
   }
 
-  private boolean release(LeaderKey held) {
+  private boolean release(LeaderKey held, boolean unfenced) {
+    List<Write> writes =
+        new ArrayList<>(List.of(new Write.Delete("leader"), put("released", held.name())));
+    if (unfenced) {
+      writes.add(new Write.Delete(ClusterKeys.UNFENCED));
+    }
     return commit(
-        "release the leader key",
-        List.of(unchanged("leader", held.modRevision())),
-        List.of(new Write.Delete("leader"), put("released", held.name())));
+        "release the leader key", List.of(unchanged("leader", held.modRevision())), writes);
   }
 
   @Override
@@ -358,6 +365,32 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
         "delete /sync",
         List.of(unchanged("sync", revision), holds("leader", leader)),
         List.of(new Write.Delete("sync")));
+  }
+
+  @Override
+  public boolean beginEpoch(Epoch next, String leader) {
+    return commit(
+        "write /epoch",
+        List.of(unchanged(ClusterKeys.EPOCH, next.revision()), holds("leader", leader)),
+        List.of(put(ClusterKeys.EPOCH, Long.toString(next.number()))));
+  }
+
+  @Override
+  public boolean markUnfenced(LeaderKey held) {
+    return commit(
+        "write /unfenced",
+        List.of(unchanged("leader", held.modRevision())),
+        List.of(put(ClusterKeys.UNFENCED, StoreEncoding.unfenced(held))));
+  }
+
+  @Override
+  public boolean clearUnfenced(StoreView seen) {
+    return commit(
+        "delete /unfenced",
+        List.of(
+            unchanged(ClusterKeys.UNFENCED, seen.unfenced().orElseThrow().revision()),
+            unchanged("config", seen.configuration().revision())),
+        List.of(new Write.Delete(ClusterKeys.UNFENCED)));
   }
 
   @Override

@@ -14,9 +14,9 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Writes the key of {@link RecordedRenewal}, unless the store has {@link
- * StoreCapability#LEASE_LEFT}. Before the agent learns that its lease holds the leader key, that
- * key has been written after all earlier renewals: by the request that acquired the leader key, or
- * by the read that found it. Replicas write nothing.
+ * StoreCapability#LEASE_LEFT} and the renewal is on time. Before the agent learns that its lease
+ * holds the leader key, that key has been written after all earlier renewals: by the request that
+ * acquired the leader key, or by the read that found it. Replicas write nothing.
  */
 final class RenewalRecorder {
   private final KeyValueStore store;
@@ -25,6 +25,7 @@ final class RenewalRecorder {
   private Duration timeToLive = Duration.ZERO;
   private boolean mayLead;
   private LeaseId holder = LeaseId.NONE;
+  private volatile Optional<String> name = Optional.empty();
   private long changesBegun;
   private long changesEnded;
 
@@ -42,12 +43,13 @@ final class RenewalRecorder {
   }
 
   /** The writes to add to a transaction that puts the leader key under {@code lease}. */
-  synchronized List<Write> writes(LeaseId lease) {
-    return needed
-        ? List.of(
-            new Write.Put(
-                ClusterKeys.RENEWED, StoreEncoding.renewal(lease, timeToLive), LeaseId.NONE))
-        : List.of();
+  List<Write> writes(LeaseId lease) {
+    return needed ? List.of(renewal(lease)) : List.of();
+  }
+
+  private synchronized Write renewal(LeaseId lease) {
+    return new Write.Put(
+        ClusterKeys.RENEWED, StoreEncoding.renewal(lease, timeToLive), LeaseId.NONE);
   }
 
   /**
@@ -97,6 +99,7 @@ final class RenewalRecorder {
    * @return false if the read is outdated: it shows a key of this agent that is gone by now
    */
   boolean accepts(long beforeRead, Optional<LeaderKey> key, RequestDeadline deadline) {
+    key.filter(held -> isCurrent(held.lease())).ifPresent(held -> name = Optional.of(held.name()));
     LeaseId found = key.map(LeaderKey::lease).filter(this::isCurrent).orElse(LeaseId.NONE);
     if (needed && isNewHolder(found)) {
       try {
@@ -134,8 +137,8 @@ final class RenewalRecorder {
   }
 
   /** See {@link KeyValueDcs#recordRenewal}. */
-  boolean record(LeaseId lease, Duration limit) {
-    if (!needed) {
+  boolean record(LeaseId lease, boolean late, Duration limit) {
+    if (!needed && !late) {
       return true;
     }
     boolean held = isHolder(lease);
@@ -157,13 +160,17 @@ final class RenewalRecorder {
     return holder.equals(lease);
   }
 
+  /** etcd cannot compare leases; there a renewal that has just succeeded makes the name suffice. */
   private boolean write(LeaseId lease, Duration limit) {
-    return store
-        .transact(
-            "record the lease renewal",
-            List.of(new Condition.Under("leader", lease)),
-            writes(lease),
-            limit)
-        .succeeded();
+    Optional<Condition> holds =
+        needed
+            ? Optional.of(new Condition.Under("leader", lease))
+            : name.map(mine -> new Condition.Holds("leader", mine));
+    return holds
+        .filter(it ->
+            store
+                .transact("record the lease renewal", List.of(it), List.of(renewal(lease)), limit)
+                .succeeded())
+        .isPresent();
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.Epoch;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
@@ -16,6 +17,7 @@ import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.policy.model.UnfencedLeader;
 import dev.ordeal.agent.store.KeyValueStore.Entry;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
@@ -85,7 +87,20 @@ final class StoreDecoding {
         UnreadableKeys.in(entries, values),
         bootstrapping(entries),
         ballot,
-        revision(entries, "acquired"));
+        revision(entries, "acquired"),
+        new Epoch(
+            value(entries, ClusterKeys.EPOCH).flatMap(StoreDecoding::timeline).orElse(0),
+            revision(entries, ClusterKeys.EPOCH)),
+        Optional.ofNullable(entries.get(ClusterKeys.UNFENCED)).map(StoreDecoding::unfenced));
+  }
+
+  /** With an invalid value it is unknown which node may still write. */
+  private static UnfencedLeader unfenced(Entry entry) {
+    Map<String, Object> value = Json.object(entry.value()).orElse(Map.of());
+    return new UnfencedLeader(
+        text(value, "leader").orElse("an unknown node"),
+        new LeaseId(text(value, "lease").orElse("")),
+        entry.revision());
   }
 
   /**
@@ -275,17 +290,21 @@ final class StoreDecoding {
     if (!readable && !isEmptied(entry.value())) {
       return SyncState.unreadable(entry.revision());
     }
+    return sync(value.orElse(Map.of()), entry.revision());
+  }
+
+  private static SyncState sync(Map<String, Object> value, long revision) {
     List<String> standbys =
-        value.flatMap(each -> text(each, "sync_standby")).stream()
+        text(value, "sync_standby").stream()
             .flatMap(names -> Stream.of(names.split(",", -1)))
             .map(String::strip)
             .filter(name -> !name.isEmpty())
             .toList();
     return new SyncState(
-        value.flatMap(each -> text(each, "leader")),
+        text(value, "leader"),
         new TreeSet<>(standbys),
-        value.flatMap(each -> number(each, "quorum")).map(Long::intValue).orElse(0),
-        entry.revision());
+        number(value, "quorum").map(Long::intValue).orElse(0),
+        revision);
   }
 
   private static Optional<String> text(Map<String, Object> object, String name) {

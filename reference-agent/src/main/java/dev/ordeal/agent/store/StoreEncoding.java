@@ -3,6 +3,7 @@ package dev.ordeal.agent.store;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.HistoryLine;
+import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.SyncState;
 import java.time.Duration;
@@ -29,6 +30,7 @@ final class StoreEncoding {
   }
 
   static String sync(SyncState state) {
+
     Map<String, Object> value = new LinkedHashMap<>();
     value.put("leader", state.leader().orElse(null));
     value.put("quorum", state.quorum());
@@ -41,6 +43,13 @@ final class StoreEncoding {
     Map<String, Object> value = new LinkedHashMap<>();
     value.put("lease", lease.text());
     value.put("ttl_ms", timeToLive.toMillis());
+    return Json.text(value);
+  }
+
+  static String unfenced(LeaderKey held) {
+    Map<String, Object> value = new LinkedHashMap<>();
+    value.put("leader", held.name());
+    value.put("lease", held.lease().text());
     return Json.text(value);
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Member;
@@ -229,7 +230,8 @@ class DuplicateMemberNameTest {
                 false,
                 false,
                 false,
-                PeerAnswer.Streamed.UNKNOWN)));
+                false,
+                ClusterRecord.NONE)));
   }
 
   private Object store(World world, String method) {

@@ -48,8 +48,8 @@ class HandingOverTest {
 
   /** No other node could be elected, and this one may have the tag {@code nofailover}. */
   @Test
-  void the_only_voter_keeps_the_key_if_no_candidate_has_all_wal() {
-    assertThat(writesOfFailover(Set.of())).containsExactly("clearFailover");
+  void a_failover_releases_the_key_although_no_candidate_has_all_wal() {
+    assertThat(writesOfFailover(Set.of())).containsExactly("releaseLeaderKey");
     assertThat(writesOfFailover(Set.of("node2"))).containsExactly("releaseLeaderKey");
   }
 

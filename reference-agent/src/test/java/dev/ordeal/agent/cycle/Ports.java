@@ -46,6 +46,8 @@ public final class Ports {
                     : switch (method.getName()) {
                       case "capabilities" -> EnumSet.allOf(StoreCapability.class);
                       case "recordRenewal" -> true;
+                      case "savedRecord" -> Optional.empty();
+                      case "saveRecord" -> null;
                       case "replayWaitsForRestart" -> false;
                       case "grantLease" ->
                           new Lease(
@@ -168,11 +170,11 @@ public final class Ports {
 
   /** Ignores messages; a bug in the agent fails the test. */
   static AgentMessages log() {
-    return port(
+    return portOf(
         AgentMessages.class,
-        method -> {
+        (method, arguments) -> {
           if (method.equals("internalError")) {
-            throw new AssertionError("a mistake");
+            throw new AssertionError("a mistake", (Throwable) arguments[1]);
           }
           return false;
         });

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.LeaseId;
@@ -96,7 +97,8 @@ class RestartTimeoutTest {
                   false,
                   false,
                   false,
-                  PeerAnswer.Streamed.UNKNOWN);
+                  false,
+                  ClusterRecord.NONE);
           Peers peers = Ports.port(Peers.class, _ -> new TreeMap<>(Map.of("node2", standby)));
           var node2 =
               new Member(

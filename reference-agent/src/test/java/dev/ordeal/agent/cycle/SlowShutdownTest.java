@@ -113,6 +113,7 @@ class SlowShutdownTest {
       }
       case "status",
           "keptConfiguration",
+          "savedRecord",
           "process",
           "shutdownCheckpoint",
           "impairment",

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Addressee;
 import dev.ordeal.agent.policy.model.PeerAnswer;
-import dev.ordeal.agent.policy.model.PeerAnswer.Streamed;
 import org.junit.jupiter.api.Test;
 
 class PeerStatusTest {
@@ -25,13 +24,11 @@ class PeerStatusTest {
 
   @Test
   void equal_positions_do_not_show_that_a_standby_has_streamed() {
-    assertThat(replica(9, 9, "null").streamed()).isEqualTo(Streamed.UNKNOWN);
-    assertThat(replica(9, 9, "\"soon\"").streamed()).isEqualTo(Streamed.UNKNOWN);
-    assertThat(replica(9, 9, "\"2026-11-24 17:31:11+01:00\"").streamed())
-        .isEqualTo(Streamed.UNKNOWN);
-    assertThat(replica(9, 9, "\"2026-11-24 16:31:13+00:00\"").streamed())
-        .isEqualTo(Streamed.REPLAYED_NEWER_COMMIT);
-    assertThat(replica(10, 9, "null").streamed()).isEqualTo(Streamed.RECEIVED_MORE_THAN_REPLAYED);
+    assertThat(replica(9, 9, "null").unreplayedWal()).isFalse();
+    assertThat(replica(9, 9, "\"2026-11-24 16:31:13+00:00\"").unreplayedWal())
+        .as("a commit from after its start relies on two clocks")
+        .isFalse();
+    assertThat(replica(10, 9, "null").unreplayedWal()).isTrue();
   }
 
   @Test

@@ -2,9 +2,11 @@ package dev.ordeal.agent.policy;
 
 import dev.ordeal.agent.policy.model.AgentMemory;
 import dev.ordeal.agent.policy.model.BallotMemory;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Epoch;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Job;
@@ -27,11 +29,13 @@ import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SilentSince;
 import dev.ordeal.agent.policy.model.Stall;
 import dev.ordeal.agent.policy.model.StoreCapability;
+import dev.ordeal.agent.policy.model.StoreMemory;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.policy.model.UnfencedLeader;
 import dev.ordeal.agent.policy.model.UnreadableKey;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
@@ -100,7 +104,10 @@ public final class Seen {
   private boolean peersImpaired;
   private boolean peersWithoutWatchdog;
   private boolean peersFull;
-  private PeerAnswer.Streamed streamed = PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED;
+  private boolean unreplayedWal = true;
+  private ClusterRecord peersRecord = ClusterRecord.NONE;
+  private Epoch epoch = Epoch.FIRST;
+  private Optional<UnfencedLeader> unfenced = Optional.empty();
   private boolean positionKnown = true;
   private Optional<Job> job = Optional.empty();
   private Optional<Stall> stall = Optional.empty();
@@ -154,9 +161,8 @@ public final class Seen {
     return new AgentMemory(
         new AgentMemory.OwnServer(wasPrimary, Optional.empty(), false),
         AgentMemory.NONE.failures(),
-        new AgentMemory.LastLeader(
-            Optional.of("node2"), new TreeMap<>(), Optional.empty(), Optional.empty()),
-        Optional.of(new LastStoreRead(NOW, LeaseId.of(8), false, 0, 0, 0, 0, Optional.empty())),
+        new AgentMemory.LastLeader(Optional.of("node2"), Optional.empty(), Optional.empty()),
+        Optional.of(new LastStoreRead(NOW, LeaseId.of(8), false, 0, 0, 0, 0)),
         Optional.empty(),
         false,
         new AgentMemory.Synchronous(
@@ -167,7 +173,9 @@ public final class Seen {
             Optional.empty(),
             Optional.empty(),
             List.of()),
-        BallotMemory.NONE);
+        BallotMemory.NONE,
+        AgentMemory.NONE.store(),
+        Optional.empty());
   }
 
   private static Member member(String name, Tags tags) {
@@ -464,9 +472,45 @@ public final class Seen {
     return this;
   }
 
-  /** What the answers added from now on show about their positions. */
-  public Seen peersStreamed(PeerAnswer.Streamed evidence) {
-    streamed = evidence;
+  /** Whether the answers added from now on show more WAL received than replayed. */
+  public Seen peersHaveUnreplayedWal(boolean have) {
+    unreplayedWal = have;
+    return this;
+  }
+
+  /** The answers added from now on carry this record. */
+  public Seen peersRecord(ClusterRecord record) {
+    peersRecord = record;
+    return this;
+  }
+
+  public Seen record(ClusterRecord record) {
+    memory = memory.with(StoreMemory.of(record));
+    return this;
+  }
+
+  public Seen epoch(long number) {
+    epoch = new Epoch(number, 2);
+    return this;
+  }
+
+  public Seen unfenced(String name, LeaseId by) {
+    unfenced = Optional.of(new UnfencedLeader(name, by, 4));
+    return this;
+  }
+
+  /** The agent remembers a cycle with the observation so far, and this one follows it. */
+  public Seen nextCycle(Duration later) {
+    memory = MemoryUpdate.after(now());
+    now = now.plus(later);
+    lease =
+        new LeaseView(lease.id(), now.plus(Duration.ofSeconds(1)), now.plus(Duration.ofSeconds(2)));
+    return this;
+  }
+
+  public Seen scheduledSwitchover(String from, String to, Instant when) {
+    failover =
+        Optional.of(new ManualFailover(Optional.of(from), Optional.of(to), Optional.of(when), 11));
     return this;
   }
 
@@ -504,12 +548,13 @@ public final class Seen {
             memory.server(),
             memory.failures(),
             memory.lastLeader(),
-            Optional.of(
-                new LastStoreRead(now.minus(time), LEASE, false, 0, 0, 0, 0, Optional.empty())),
+            Optional.of(new LastStoreRead(now.minus(time), LEASE, false, 0, 0, 0, 0)),
             memory.vacancy(),
             memory.takeUnanswered(),
             memory.synchronous(),
-            BallotMemory.NONE);
+            BallotMemory.NONE,
+            AgentMemory.NONE.store(),
+            Optional.empty());
     return this;
   }
 
@@ -628,7 +673,8 @@ public final class Seen {
             peersWithoutWatchdog,
             peersFull,
             peersImpaired,
-            streamed));
+            unreplayedWal,
+            peersRecord));
     return this;
   }
 
@@ -675,7 +721,8 @@ public final class Seen {
             false,
             false,
             false,
-            PeerAnswer.Streamed.UNKNOWN));
+            false,
+            ClusterRecord.NONE));
     return this;
   }
 
@@ -702,7 +749,9 @@ public final class Seen {
             unreadable,
             bootstrapping,
             Optional.empty(),
-            acquired);
+            acquired,
+            epoch,
+            unfenced);
     Server server =
         new Server(
             state,

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
-import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.SynchronousMode;
@@ -137,7 +136,7 @@ class StoppingPrimaryTest {
             .sync("node2", Set.of("node1", "node3"), 1)
             .toldByFailsafe("node2")
             .answers("node3", false, 1000)
-            .peersStreamed(PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED);
+            .peersHaveUnreplayedWal(true);
     assertThat(seen.answers("node2", false, 1000).decision().takesKey()).isTrue();
     assertThat(seen.answers("node2", false, 1001).decision().reason())
         .endsWith("node2 is the leader in failsafe mode");

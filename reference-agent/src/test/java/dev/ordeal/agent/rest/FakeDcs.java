@@ -5,6 +5,7 @@ import dev.ordeal.agent.cycle.Lease;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Ballot;
 import dev.ordeal.agent.policy.model.ClusterStatus;
+import dev.ordeal.agent.policy.model.Epoch;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
@@ -87,7 +88,7 @@ final class FakeDcs implements Dcs {
   }
 
   @Override
-  public boolean recordRenewal(LeaseId lease) {
+  public boolean recordRenewal(LeaseId lease, boolean late) {
     throw notOfRest();
   }
 
@@ -212,5 +213,20 @@ final class FakeDcs implements Dcs {
   @Override
   public boolean takeOver(StoreView seen, String name, LeaseId lease, TimelineClaim claim) {
     throw notOfRest();
+  }
+
+  @Override
+  public boolean beginEpoch(Epoch next, String leader) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean markUnfenced(LeaderKey held) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean clearUnfenced(StoreView seen) {
+    throw new UnsupportedOperationException();
   }
 }

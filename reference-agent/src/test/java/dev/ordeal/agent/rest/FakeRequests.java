@@ -3,6 +3,7 @@ package dev.ordeal.agent.rest;
 import dev.ordeal.agent.cycle.NodeSnapshot;
 import dev.ordeal.agent.cycle.Requests;
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Impairment;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.PeerAnswer;
@@ -51,7 +52,8 @@ final class FakeRequests implements Requests {
         false,
         false,
         false,
-        PeerAnswer.Streamed.UNKNOWN);
+        false,
+        ClusterRecord.NONE);
   }
 
   @Override
@@ -140,5 +142,10 @@ final class FakeRequests implements Requests {
     names.forEach(
         name -> answers.put(name, peers.getOrDefault(name, PeerAnswer.unreachable(name))));
     return answers;
+  }
+
+  @Override
+  public ClusterRecord record() {
+    return ClusterRecord.NONE;
   }
 }

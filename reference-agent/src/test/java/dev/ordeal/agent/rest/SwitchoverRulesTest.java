@@ -4,6 +4,7 @@ import static dev.ordeal.agent.rest.Rejections.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.json.Json;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.PeerAnswer;
@@ -195,7 +196,8 @@ class SwitchoverRulesTest {
             false,
             false,
             false,
-            PeerAnswer.Streamed.UNKNOWN);
+            false,
+            ClusterRecord.NONE);
     PeerAnswer unwatched =
         new PeerAnswer(
             "node2",
@@ -207,7 +209,8 @@ class SwitchoverRulesTest {
             true,
             false,
             false,
-            PeerAnswer.Streamed.UNKNOWN);
+            false,
+            ClusterRecord.NONE);
     PeerAnswer full =
         new PeerAnswer(
             "node2",
@@ -219,7 +222,8 @@ class SwitchoverRulesTest {
             false,
             true,
             false,
-            PeerAnswer.Streamed.UNKNOWN);
+            false,
+            ClusterRecord.NONE);
     String noCandidate = "switchover is not possible: no good candidates have been found";
     assertThat(SwitchoverRules.refusal(request, List.of(forbidden, eligible))).isEmpty();
     assertThat(SwitchoverRules.refusal(request, List.of(forbidden))).contains(noCandidate);

@@ -103,7 +103,7 @@ final class RenewalRecorderTest {
     play(dcs -> {
       store.keys.put("leader", new Entry("node2", 1, new LeaseId("other")));
       dcs.read();
-      assertThat(dcs.recordRenewal(MINE)).isFalse();
+      assertThat(dcs.recordRenewal(MINE, false)).isFalse();
       assertThat(store.transactions).isZero();
     });
   }
@@ -117,7 +117,7 @@ final class RenewalRecorderTest {
           .isEqualTo(new Entry("{\"lease\":\"mine\",\"ttl_ms\":10000}", 2, LeaseId.NONE));
       dcs.read();
       assertThat(store.transactions).isEqualTo(1);
-      assertThat(dcs.recordRenewal(MINE)).isTrue();
+      assertThat(dcs.recordRenewal(MINE, false)).isTrue();
     });
   }
 
@@ -135,7 +135,7 @@ final class RenewalRecorderTest {
     play(dcs -> {
       store.afterRead.add(() -> dcs.takeLeaderKey("node1", MINE, TimelineClaim.NONE));
       assertThat(dcs.read().leader()).isEmpty();
-      assertThat(dcs.recordRenewal(MINE)).isTrue();
+      assertThat(dcs.recordRenewal(MINE, false)).isTrue();
     });
   }
 
@@ -144,12 +144,13 @@ final class RenewalRecorderTest {
     play(dcs -> {
       dcs.takeLeaderKey("node1", MINE, TimelineClaim.NONE);
       store.keys.remove("leader");
-      assertThatThrownBy(() -> dcs.recordRenewal(MINE)).isInstanceOf(PortFailure.Refused.class);
+      assertThatThrownBy(() -> dcs.recordRenewal(MINE, false))
+          .isInstanceOf(PortFailure.Refused.class);
       dcs.read();
-      assertThat(dcs.recordRenewal(MINE)).isFalse();
+      assertThat(dcs.recordRenewal(MINE, false)).isFalse();
       dcs.takeLeaderKey("node1", MINE, TimelineClaim.NONE);
       dcs.releaseLeaderKey("node1");
-      assertThat(dcs.recordRenewal(MINE)).isFalse();
+      assertThat(dcs.recordRenewal(MINE, false)).isFalse();
     });
   }
 

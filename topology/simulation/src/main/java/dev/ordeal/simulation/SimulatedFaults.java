@@ -166,6 +166,7 @@ final class SimulatedFaults implements Faults {
     SimulatedPart part = SimulatedPart.of(cluster, fault.component());
     part.kill().run();
     cluster.node(host).server().data().empty();
+    cluster.node(host).server().disk().saveRecord(Optional.empty());
     return ended(cluster, fault, part, "SIGKILL, then deletion", "");
   }
 

@@ -74,7 +74,7 @@ public interface CapabilityContract extends StoreFixture {
       var withKey = another.read().renewal();
       Moment sent = place.world().monotonic();
       assertThat(dcs.renewLease(lease)).isTrue();
-      assertThat(dcs.recordRenewal(lease)).isTrue();
+      assertThat(dcs.recordRenewal(lease, false)).isTrue();
       if (capabilities().contains(LEASE_LEFT)) {
         assertThat(another.read().renewal()).isEmpty();
         return;
@@ -86,7 +86,8 @@ public interface CapabilityContract extends StoreFixture {
       assertThat(last.writesUntil())
           .isBetween(sent.plus(TIME_TO_LIVE), place.world().monotonic().plus(TIME_TO_LIVE));
       place.until(TIME_TO_LIVE.plus(EXPIRY), () -> another.read().leader().isEmpty());
-      assertThatThrownBy(() -> dcs.recordRenewal(lease)).isInstanceOf(PortFailure.Refused.class);
+      assertThatThrownBy(() -> dcs.recordRenewal(lease, false))
+          .isInstanceOf(PortFailure.Refused.class);
       assertThat(another.read().renewal()).contains(last);
     });
   }
@@ -99,14 +100,15 @@ public interface CapabilityContract extends StoreFixture {
       LeaseId lease = dcs.grantLease(LONG_LEASE).id();
       LeaseId other = another.grantLease(LONG_LEASE).id();
       dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE);
-      assertThat(dcs.recordRenewal(lease)).isTrue();
+      assertThat(dcs.recordRenewal(lease, false)).isTrue();
       another.moveLeaderKey("node1", other);
       var moved = another.read().renewal();
       if (!capabilities().contains(LEASE_LEFT)) {
-        assertThatThrownBy(() -> dcs.recordRenewal(lease)).isInstanceOf(PortFailure.Refused.class);
+        assertThatThrownBy(() -> dcs.recordRenewal(lease, false))
+            .isInstanceOf(PortFailure.Refused.class);
       }
       dcs.read();
-      assertThat(dcs.recordRenewal(lease)).isEqualTo(capabilities().contains(LEASE_LEFT));
+      assertThat(dcs.recordRenewal(lease, false)).isEqualTo(capabilities().contains(LEASE_LEFT));
       assertThat(another.read().renewal()).isEqualTo(moved);
     });
   }
@@ -123,7 +125,7 @@ public interface CapabilityContract extends StoreFixture {
       place.another().watch(changes::put);
       awaitChange(place, changes, "");
       changesWithin(place, changes, Duration.ofMillis(500));
-      dcs.recordRenewal(lease);
+      dcs.recordRenewal(lease, false);
       assertThat(changesWithin(place, changes, Duration.ofSeconds(1)))
           .as("no key is reported; the watch may still start at another member")
           .allMatch(String::isEmpty);

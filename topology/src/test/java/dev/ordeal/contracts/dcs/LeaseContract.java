@@ -96,7 +96,7 @@ public interface LeaseContract extends StoreFixture {
       place.kill(place.leader());
       place.until(Duration.ofSeconds(10), () -> OutageContract.answers(dcs));
       assertThat(dcs.renewLease(lease)).isTrue();
-      assertThat(dcs.recordRenewal(lease)).isTrue();
+      assertThat(dcs.recordRenewal(lease, false)).isTrue();
       assertThat(dcs.read().leader()).map(LeaderKey::lease).contains(lease);
     });
   }

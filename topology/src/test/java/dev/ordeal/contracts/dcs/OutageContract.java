@@ -88,7 +88,7 @@ public interface OutageContract extends StoreFixture {
       unavailable(place, RENEWAL, () -> dcs.renewLease(lease));
     } else {
       // A leader that has lost its majority may still answer the renewal itself.
-      unavailable(place, RENEWAL, () -> dcs.recordRenewal(lease));
+      unavailable(place, RENEWAL, () -> dcs.recordRenewal(lease, false));
     }
     unavailable(place, RENEWAL, () -> dcs.grantLease(TIME_TO_LIVE).id());
     gone.forEach(back);

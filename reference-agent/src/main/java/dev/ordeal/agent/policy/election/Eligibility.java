@@ -27,20 +27,32 @@ public final class Eligibility {
   public static boolean couldLeadDespiteLag(Observation seen, SyncState sync, PeerAnswer answer) {
     return answer.isAble()
         && answer.isReplica()
-        && isExemptFromLagLimit(seen, sync, answer.name())
+        && sync.isStandby(answer.name())
+        && isExemptFromLagLimit(seen, sync, Votes.Voter.of(answer))
         && !isBehindInTimeline(seen, answer.timeline())
         && Votes.suffice(seen, sync, Votes.Voter.of(answer))
         && seen.store().member(answer.name()).filter(Member::isReferenceAgent).isPresent();
   }
 
+  /** Whether {@code maximum_lag_on_failover} lets it be elected. */
+  static boolean isWithinLagLimit(Observation seen, SyncState sync, Votes.Voter node) {
+    return seen.isForced(node.name())
+        || isExemptFromLagLimit(seen, sync, node)
+        || !lagsTooMuch(seen, node.position());
+  }
+
   /**
-   * A standby in {@code sync} is elected only with every acknowledged commit. What it lacks of the
-   * leader's published position was never acknowledged, and a bulk load makes that any amount.
+   * With synchronous replication a node is elected only with every acknowledged commit. What it
+   * lacks of the published position was never acknowledged, and a bulk load makes that any amount.
+   * The leader that has published the position does not lack it unless it has lost WAL.
    */
-  static boolean isExemptFromLagLimit(Observation seen, SyncState sync, String name) {
+  private static boolean isExemptFromLagLimit(Observation seen, SyncState sync, Votes.Voter node) {
+    boolean isOfPredecessor = seen.newestTimeline() > Math.max(1, seen.store().timeline());
     return seen.settings().isSynchronous()
         && SynchronousCommitSetting.of(seen.settings()).waitsForStandbys()
-        && sync.isStandby(name);
+        && (isOfPredecessor
+            || (!seen.isSyncLost()
+                && (sync.isStandby(node.name()) || Votes.haveQuorum(seen, sync, node))));
   }
 
   /** Reachable, allowed, not too far behind; in synchronous mode a synchronous standby. */
@@ -73,8 +85,8 @@ public final class Eligibility {
 
   /**
    * Whether {@code check_timeline} keeps a node on {@code timeline} from leading: the cluster is on
-   * a later one. Both the store's history and any eligible node can show that: a leader cut off
-   * from the store during its promotion wrote no history, but its replicas have the writes that it
+   * a later one. Both the store's history and any node can show that: a leader cut off from the
+   * store during its promotion wrote no history, but its replicas have the writes that it
    * acknowledged. A standby cluster starts no timelines itself.
    */
   static boolean isBehindInTimeline(Observation seen, Optional<Integer> timeline) {
@@ -83,30 +95,33 @@ public final class Eligibility {
         && (timeline.isEmpty() || timeline.get() < newestTimeline(seen));
   }
 
-  /**
-   * Ignores nodes that may not lead: waiting for them would leave the cluster without a leader. A
-   * node with a failed watchdog counts: after a repair it can lead, with its writes.
-   */
+  /** A timeline that no leader is known to have begun counts only on a node that may lead. */
   private static int newestTimeline(Observation seen) {
     IntStream answered =
         seen.answers().stream()
-            .filter(PeerAnswer::reachable)
-            .filter(answer -> mayLead(seen, answer.name(), answer.tags()))
-            .filter(answer -> !lagsTooMuch(seen, answer.position()))
+            .filter(answer -> counts(seen, Votes.Voter.of(answer), answer.tags()))
             .flatMap(answer -> answer.timeline().stream())
             .mapToInt(Integer::intValue);
-    IntStream own =
-        mayLead(seen, seen.me(), seen.tags()) && !lagsTooMuch(seen, seen.server().wal().position())
-            ? seen.server().wal().timeline().stream().mapToInt(Integer::intValue)
-            : IntStream.empty();
-    return IntStream.concat(answered, own).reduce(seen.store().timeline(), Math::max);
+    int own =
+        seen.server()
+            .wal()
+            .timeline()
+            .filter(_ -> counts(seen, Votes.Voter.me(seen), seen.tags()))
+            .orElse(0);
+    return answered.reduce(Math.max(own, seen.store().timeline()), Math::max);
   }
 
-  /** Whether tags, the key {@code sync} and the failsafe list let {@code name} lead. */
-  static boolean mayLead(Observation seen, String name, Tags tags) {
-    SyncState sync = seen.store().sync();
-    boolean isSynchronous = !seen.settings().isSynchronous() || !sync.exists() || sync.names(name);
-    return isSynchronous && !tags.noFailover() && !isOutOfFailsafe(seen, name);
+  private static boolean counts(Observation seen, Votes.Voter node, Tags tags) {
+    return !ManualPromotion.isOn(seen, node.timeline())
+        || (isListed(seen, node.name())
+            && !tags.noFailover()
+            && !isOutOfFailsafe(seen, node.name())
+            && !lagsTooMuch(seen, node.position()));
+  }
+
+  /** False only if the key {@code sync} is in force and does not name it. */
+  static boolean isListed(Observation seen, String name) {
+    return !seen.settings().isSynchronous() || seen.isSyncLost() || seen.store().sync().names(name);
   }
 
   /** In failsafe mode only members on the last leader's list may lead. */

@@ -16,8 +16,7 @@ public final class ManualPromotion {
    * promote, and leaders write history for all but the first one.
    */
   public static boolean isOn(Observation seen, Optional<Integer> timeline) {
-    int newest = Math.max(seen.store().timelines().claim().timeline(), seen.store().timeline());
-    return timeline.filter(each -> each > Math.max(1, newest)).isPresent();
+    return timeline.filter(each -> each > Math.max(1, seen.newestTimeline())).isPresent();
   }
 
   /**
@@ -26,11 +25,14 @@ public final class ManualPromotion {
    * acknowledged.
    */
   public static boolean mayLackWrites(Observation seen) {
-    SyncState sync = seen.store().sync();
+    SyncState sync = seen.lastSync();
     return seen.settings().isSynchronous()
         && sync.exists()
         && sync.leader().filter(seen.me()::equalsIgnoreCase).isEmpty()
-        && (seen.settings().isQuorum() || !sync.isStandby(seen.me()))
+        && (seen.settings().isQuorum()
+            || sync.quorum() > 0
+            || seen.isSyncLost()
+            || !sync.isStandby(seen.me()))
         && isOn(seen, seen.server().wal().timeline());
   }
 }

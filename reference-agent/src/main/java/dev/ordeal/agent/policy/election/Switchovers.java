@@ -7,9 +7,7 @@ import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StoreCapability;
-import dev.ordeal.agent.policy.model.SyncState;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,7 +35,10 @@ public final class Switchovers {
       return Optional.of("manual failover: request rejected; specify a leader or a candidate");
     }
     Duration stale = seen.settings().timing().loopWait().multipliedBy(3).dividedBy(2);
-    return request.scheduledAt().filter(at -> at.plus(stale).isBefore(seen.wallClock())).isPresent()
+    return request
+            .scheduledAt()
+            .filter(at -> !seen.settings().paused() && at.plus(stale).isBefore(seen.wallClock()))
+            .isPresent()
         ? Optional.of(
             "manual failover: request discarded because its scheduled time has passed; schedule it"
                 + " again")
@@ -54,12 +55,6 @@ public final class Switchovers {
         .toList();
   }
 
-  /** Whether its time has come. */
-  public static boolean isDue(Observation seen, ManualFailover request) {
-    Instant now = seen.wallClock();
-    return request.scheduledAt().map(at -> !now.isBefore(at)).orElse(true);
-  }
-
   /** Members that could take over; only the named candidate, if there is one. */
   public static List<String> eligible(Observation seen, ManualFailover request) {
     return seen.answers().stream()
@@ -70,12 +65,6 @@ public final class Switchovers {
                 : Eligibility.couldLead(seen, answer))
         .map(PeerAnswer::name)
         .toList();
-  }
-
-  /** Whether quorum mode counts on the leader alone. No other node can then get the votes. */
-  public static boolean isOnlyVoter(Observation seen) {
-    SyncState sync = seen.store().sync();
-    return seen.settings().isQuorum() && sync.exists() && sync.standbys().isEmpty();
   }
 
   /**
@@ -89,30 +78,11 @@ public final class Switchovers {
         && !seen.settings().paused();
   }
 
-  /**
-   * Those of {@code eligible} that can get the key once this primary has stopped. Patroni takes it
-   * without votes if it is the candidate of a failover.
-   */
-  public static List<String> successors(Observation seen, List<String> eligible) {
-    if (!isOnlyVoter(seen)) {
-      return eligible;
-    }
-    return eligible.stream()
-        .flatMap(name -> seen.store().member(name).stream())
-        .filter(to -> !to.isReferenceAgent() || canTransferKey(seen, to))
-        .map(Member::name)
-        .toList();
-  }
-
   /** What a primary waits for before it hands over to one of {@code eligible}, if anything. */
   public static Optional<String> awaited(
       Observation seen, ManualFailover request, List<String> eligible) {
-    List<String> successors = successors(seen, eligible);
-    if (successors.isEmpty()) {
-      return Optional.of("a standby to join the quorum");
-    }
-    return (request.isSwitchover() || isOnlyVoter(seen)) && !anyStreams(seen, successors)
-        ? Optional.of(String.join(" or ", successors) + " to stream from this node")
+    return request.isSwitchover() && !anyStreams(seen, eligible)
+        ? Optional.of(String.join(" or ", eligible) + " to stream from this node")
         : Optional.empty();
   }
 

@@ -1,40 +1,82 @@
 package dev.ordeal.agent.policy.election;
 
-import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.names.Lsn;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Counts the votes for a candidate in quorum mode. A voter supports a candidate only if the end of
- * its WAL is known and not ahead of the candidate's. Pure.
+ * Whether a candidate is known to have every commit that was acknowledged with synchronous
+ * replication. Pure.
+ *
+ * <p>By the key {@code sync}, its leader has them, and so has one of any {@code quorum} + 1 of its
+ * standbys. A node votes for a candidate that has all of its WAL. If that key is lost, any member
+ * may have led last, so all of them must answer. See {@code model/election.pml}.
  */
 public final class Votes {
   private Votes() {}
 
-  /** Timeline and WAL position that one node reports. */
-  public record Voter(String name, Optional<Integer> timeline, Optional<Lsn> position) {
+  /**
+   * Timeline and WAL position that one node reports.
+   *
+   * @param unreplayedWal whether it has WAL that may be of a later timeline than it reports
+   */
+  public record Voter(
+      String name, Optional<Integer> timeline, Optional<Lsn> position, boolean unreplayedWal) {
     static Voter me(Observation seen) {
-      return new Voter(seen.me(), seen.server().wal().timeline(), seen.server().wal().position());
+      Server.Wal wal = seen.server().wal();
+      return new Voter(
+          seen.me(), wal.timeline(), wal.position(), !wal.position().equals(wal.replayed()));
     }
 
     public static Voter of(PeerAnswer answer) {
-      return new Voter(answer.name(), answer.timeline(), answer.position());
+      return new Voter(answer.name(), answer.timeline(), answer.position(), answer.unreplayedWal());
     }
   }
 
-  /** The last leader has every acknowledged write; any other candidate needs votes. */
+  /** Why this node may lack an acknowledged commit; empty if it has all, or need not have them. */
+  public static Optional<String> objection(Observation seen) {
+    Voter me = Voter.me(seen);
+    SyncState sync = seen.store().sync();
+    if (suffice(seen, me)) {
+      return Optional.empty();
+    }
+    if (seen.isSyncLost()) {
+      return Optional.of(
+          "not allowed to promote: /sync in the DCS is missing, invalid or outdated, and "
+              + String.join(", ", missingWitnesses(seen, me))
+              + " may have commits that this node lacks; start them, or request a failover to a"
+              + " candidate");
+    }
+    return Optional.of(
+        seen.settings().isQuorum() || sync.isStandby(seen.me())
+            ? "not allowed to promote: not enough votes for the quorum: "
+                + count(seen, sync, me)
+                + " of "
+                + sync.quorum()
+            : "following a different leader because I am not allowed to promote: /sync does not"
+                + " list this node");
+  }
+
   static boolean suffice(Observation seen, Voter candidate) {
     return suffice(seen, seen.store().sync(), candidate);
   }
 
   /** As {@link #suffice(Observation, Voter)}, if the key {@code sync} had this value. */
   public static boolean suffice(Observation seen, SyncState sync, Voter candidate) {
-    return !areNeeded(seen, sync, candidate.name())
-        || count(seen, sync, candidate) >= sync.quorum();
+    if (!areNeeded(seen, sync, candidate.name())) {
+      return true;
+    }
+    return seen.isSyncLost()
+        ? missingWitnesses(seen, candidate).isEmpty()
+        : haveQuorum(seen, sync, candidate)
+            || voters(seen, candidate).anyMatch(voter -> isLeader(sync, voter.name()));
   }
 
   /** Whether this node depends on the vote of another. */
@@ -43,72 +85,122 @@ public final class Votes {
   }
 
   private static boolean areNeeded(Observation seen, SyncState sync, String candidate) {
-    // The key keeps its quorum until the leader has acted on a change to synchronous mode.
-    boolean counts =
-        seen.settings().isQuorum() || (seen.settings().isSynchronous() && sync.quorum() > 0);
-    return counts
-        && sync.exists()
-        && sync.leader().filter(candidate::equalsIgnoreCase).isEmpty()
-        && (sync.quorum() > 0 || !sync.isStandby(candidate));
+    boolean hasAll = isLeader(sync, candidate) || (sync.quorum() == 0 && sync.isStandby(candidate));
+    return !seen.isForced(candidate)
+        && (seen.isSyncLost() || (seen.settings().isSynchronous() && !hasAll));
   }
 
-  /** Number of other voters that support {@code candidate}; one less if it is no voter itself. */
-  static long count(Observation seen, SyncState sync, Voter candidate) {
-    // Where positions cannot be confirmed, a manual failover is the operator's way to a primary.
-    boolean forced =
-        seen.store().isCandidate(candidate.name())
-            && seen.store().failover().filter(ManualFailover::isSwitchover).isEmpty();
+  private static boolean isLeader(SyncState sync, String name) {
+    return sync.leader().filter(name::equalsIgnoreCase).isPresent();
+  }
+
+  /** Whether enough of the standbys in {@code sync} vote for {@code candidate}. */
+  static boolean haveQuorum(Observation seen, SyncState sync, Voter candidate) {
+    return count(seen, sync, candidate) >= sync.quorum();
+  }
+
+  /** Number of other standbys that vote for {@code candidate}; one less if it is none itself. */
+  private static long count(Observation seen, SyncState sync, Voter candidate) {
+    return voters(seen, candidate).filter(voter -> sync.isStandby(voter.name())).count()
+        - (sync.isStandby(candidate.name()) ? 0 : 1);
+  }
+
+  /**
+   * The members that keep {@code candidate} from leading without the key {@code sync}. One whose
+   * record shows that it did not lead last only has to answer.
+   */
+  private static SortedSet<String> missingWitnesses(Observation seen, Voter candidate) {
+    ClusterRecord record = seen.record();
+    SortedSet<String> lastLeaders = new TreeSet<>();
+    record.leaderName().ifPresent(lastLeaders::add);
+    record.sync().leader().filter(_ -> record.sync().isValid()).ifPresent(lastLeaders::add);
+    SortedSet<String> missing = new TreeSet<>(lastLeaders);
+    missing.addAll(record.members().keySet());
+    missing.addAll(record.sync().standbys());
+    seen.store().members().values().stream()
+        .filter(member -> !member.apiUrl().isEmpty())
+        .forEach(member -> missing.add(member.name()));
+    if (!lastLeaders.isEmpty()) {
+      Stream.concat(
+              Stream.of(seen.me()),
+              seen.answers().stream()
+                  .filter(answer -> isKnownFollower(record, answer))
+                  .map(PeerAnswer::name))
+          .filter(name -> !lastLeaders.contains(name))
+          .forEach(missing::remove);
+    }
+    voters(seen, candidate).forEach(voter -> missing.remove(voter.name()));
+    missing.remove(candidate.name());
+    return missing;
+  }
+
+  /** This node's record takes in that of an answer only after the cycle. */
+  private static boolean isKnownFollower(ClusterRecord mine, PeerAnswer answer) {
+    ClusterRecord its = answer.record();
+    return its.leader().isPresent() && !mine.gainsLeaderFrom(its);
+  }
+
+  /** The other nodes that vote for {@code candidate}. */
+  private static Stream<Voter> voters(Observation seen, Voter candidate) {
     Stream<Voter> peers =
         seen.answers().stream()
-            .filter(answer -> forced || reportsEndOfWal(seen, answer))
+            .filter(answer -> answer.isReplica() && reportsEndOfWal(seen, answer))
+            .map(answer ->
+                answer.orTimeline(
+                    seen.store()
+                        .member(answer.name())
+                        .flatMap(member -> member.replication().timeline())))
             .map(Voter::of);
-    long others =
-        Stream.concat(Stream.of(Voter.me(seen)), peers)
-            .filter(voter -> !voter.name().equals(candidate.name()))
-            .filter(voter -> sync.isStandby(voter.name()))
-            .filter(voter -> isNotAhead(seen, voter, candidate))
-            .count();
-    return (sync.isStandby(candidate.name()) ? 0 : -1) + others;
+    return Stream.concat(Stream.of(Voter.me(seen)), peers)
+        .filter(voter -> !voter.name().equals(candidate.name()))
+        .filter(voter -> supports(seen, voter, candidate));
   }
 
   /**
-   * Patroni, like earlier releases of this agent, reports the replayed position as received while
-   * PostgreSQL has none, so an answer needs a confirmation: the member key has {@code receive_lsn}
-   * only if the end of the WAL is known. Patroni writes it late, and before 4.1 publishes neither
-   * that nor {@code replay_lsn}.
+   * Patroni reports the replayed position as received while PostgreSQL has none, although more WAL
+   * may be on its disk. So its answer needs a confirmation: from version 4.1 on, its member key has
+   * {@code receive_lsn} only if the end of the WAL is known. An agent that keeps a record reports
+   * no position unless it is certain.
    */
   private static boolean reportsEndOfWal(Observation seen, PeerAnswer answer) {
-    if (answer.streamed() == PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED) {
-      return true;
-    }
-    return seen.store()
-        .member(answer.name())
-        .filter(member -> {
-          boolean received = member.written().containsKey("receive_lsn");
-          if (member.isReferenceAgent()) {
-            return received;
-          }
-          return member.written().containsKey("replay_lsn")
-              ? received && member.replication().position().equals(answer.position())
-              : answer.streamed() == PeerAnswer.Streamed.REPLAYED_NEWER_COMMIT;
-        })
-        .isPresent();
+    return answer.unreplayedWal()
+        || answer.record().leader().isPresent()
+        || seen.store()
+            .member(answer.name())
+            .filter(member -> member.written().containsKey("receive_lsn"))
+            .filter(member ->
+                member.isReferenceAgent()
+                    || member.replication().position().equals(answer.position()))
+            .isPresent();
   }
 
   /**
-   * WAL on a timeline that the cluster has left does not count: the server promoted from there had
-   * the votes of those that had acknowledged. If the candidate was promoted manually, only voters
-   * on its own timeline are certain to have nothing that it lacks.
+   * Timelines are compared first. The server that began the cluster's timeline had every earlier
+   * commit, so WAL that is left over on an older one does not count. A timeline that was begun
+   * manually shows nothing of the kind.
    */
-  private static boolean isNotAhead(Observation seen, Voter voter, Voter candidate) {
+  private static boolean supports(Observation seen, Voter voter, Voter candidate) {
     if (voter.position().isEmpty() || candidate.position().isEmpty()) {
       return false;
     }
-    if (ManualPromotion.isOn(seen, candidate.timeline())
-        && !voter.timeline().equals(candidate.timeline())) {
-      return false;
+    boolean isNotAhead = voter.position().get().compareTo(candidate.position().get()) <= 0;
+    if (ManualPromotion.isOn(seen, candidate.timeline())) {
+      return isNotAhead && voter.timeline().equals(candidate.timeline());
     }
-    return voter.position().get().compareTo(candidate.position().get()) <= 0
-        || (voter.timeline().isPresent() && Eligibility.isBehindInTimeline(seen, voter.timeline()));
+    if (voter.timeline().isEmpty() || candidate.timeline().isEmpty()) {
+      return isNotAhead && seen.lastSync().isStandby(candidate.name());
+    }
+    int order = candidate.timeline().get().compareTo(voter.timeline().get());
+    if (order > 0) {
+      return isCurrent(seen, candidate.timeline()) && (isNotAhead || !voter.unreplayedWal());
+    }
+    return isNotAhead && (order == 0 || ManualPromotion.isOn(seen, voter.timeline()));
+  }
+
+  /** Whether {@code timeline} is the newest that was claimed, or the last in the history. */
+  static boolean isCurrent(Observation seen, Optional<Integer> timeline) {
+    return timeline
+        .filter(it -> it == seen.newestTimeline() || it == seen.store().timeline())
+        .isPresent();
   }
 }

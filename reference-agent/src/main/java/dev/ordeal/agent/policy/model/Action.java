@@ -53,6 +53,15 @@ public sealed interface Action {
   /** Writes {@code status} from the server's positions. */
   record WriteStatus() implements Action {}
 
+  /** Writes {@code epoch}, while the leader key names {@code leader}: the other keys are right. */
+  record BeginEpoch(String leader) implements Action {}
+
+  /** Writes {@code unfenced}, unless the leader key has changed. */
+  record MarkUnfenced() implements Action {}
+
+  /** Deletes {@code unfenced}, unless that key or {@code config} has changed. */
+  record ClearUnfenced() implements Action {}
+
   // ---- fast failover
 
   /** Creates {@code ballot}, unless it exists or the leader key has changed. */

@@ -3,8 +3,6 @@ package dev.ordeal.agent.policy.model;
 import dev.ordeal.world.Moment;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * What the agent remembers between cycles. Everything else is observed again in each cycle.
@@ -21,7 +19,9 @@ public record AgentMemory(
     Optional<TakeoverDelay> vacancy,
     boolean takeUnanswered,
     Synchronous synchronous,
-    BallotMemory ballots) {
+    BallotMemory ballots,
+    StoreMemory store,
+    Optional<RaceMemory> race) {
 
   /**
    * This agent's server.
@@ -57,13 +57,11 @@ public record AgentMemory(
   /**
    * The last known leader, present or former.
    *
-   * @param members API addresses of the members while it held the key
    * @param leaseLeft last known remaining time of its lease; empty if this node is the leader
    * @param unpromotedSince when it was first seen while it is not promoted yet
    */
   public record LastLeader(
       Optional<String> name,
-      SortedMap<String, String> members,
       Optional<RemainingLease> leaseLeft,
       Optional<Moment> unpromotedSince) {}
 
@@ -101,7 +99,7 @@ public record AgentMemory(
       new AgentMemory(
           new OwnServer(false, Optional.empty(), false),
           new Failures(false, Optional.empty(), Optional.empty()),
-          new LastLeader(Optional.empty(), new TreeMap<>(), Optional.empty(), Optional.empty()),
+          new LastLeader(Optional.empty(), Optional.empty(), Optional.empty()),
           Optional.empty(),
           Optional.empty(),
           false,
@@ -113,7 +111,9 @@ public record AgentMemory(
               Optional.empty(),
               Optional.empty(),
               List.of()),
-          BallotMemory.NONE);
+          BallotMemory.NONE,
+          StoreMemory.of(ClusterRecord.NONE),
+          Optional.empty());
 
   /** A copy that records new {@code synchronous_standby_names} in the configuration. */
   public AgentMemory withNamesWritten(String names) {
@@ -133,20 +133,31 @@ public record AgentMemory(
             known.keyReplaced,
             Optional.of(names),
             known.marking),
-        ballots);
+        ballots,
+        store,
+        race);
   }
 
   /** A copy that records an unanswered request for the free key. */
   public AgentMemory withTakeUnanswered() {
     return new AgentMemory(
-        server, failures, lastLeader, lastRead, vacancy, true, synchronous, ballots);
+        server, failures, lastLeader, lastRead, vacancy, true, synchronous, ballots, store, race);
   }
 
   /** A copy that records that this agent stops its server for another leader. */
   public AgentMemory withSteppedDown() {
     OwnServer stopping = new OwnServer(server.wasPrimary, server.startedAt, true);
     return new AgentMemory(
-        stopping, failures, lastLeader, lastRead, vacancy, takeUnanswered, synchronous, ballots);
+        stopping,
+        failures,
+        lastLeader,
+        lastRead,
+        vacancy,
+        takeUnanswered,
+        synchronous,
+        ballots,
+        store,
+        race);
   }
 
   /** A copy that records a change of the key {@code ballot}, which no read may show. */
@@ -154,12 +165,44 @@ public record AgentMemory(
     var changed =
         new BallotMemory(ballots.openSince(), Optional.of(now), ballots.votersMissingSince());
     return new AgentMemory(
-        server, failures, lastLeader, lastRead, vacancy, takeUnanswered, synchronous, changed);
+        server,
+        failures,
+        lastLeader,
+        lastRead,
+        vacancy,
+        takeUnanswered,
+        synchronous,
+        changed,
+        store,
+        race);
+  }
+
+  public AgentMemory with(StoreMemory latest) {
+    return new AgentMemory(
+        server,
+        failures,
+        lastLeader,
+        lastRead,
+        vacancy,
+        takeUnanswered,
+        synchronous,
+        ballots,
+        latest,
+        race);
   }
 
   public AgentMemory with(Failures latest) {
     return new AgentMemory(
-        server, latest, lastLeader, lastRead, vacancy, takeUnanswered, synchronous, ballots);
+        server,
+        latest,
+        lastLeader,
+        lastRead,
+        vacancy,
+        takeUnanswered,
+        synchronous,
+        ballots,
+        store,
+        race);
   }
 
   /** Whether a recent promotion failed, so that other members go first. */

@@ -1,7 +1,6 @@
 package dev.ordeal.agent.policy.model;
 
 import dev.ordeal.world.Moment;
-import java.util.Optional;
 
 /**
  * State of the store at the last read, to detect later changes of the leader.
@@ -12,7 +11,6 @@ import java.util.Optional;
  * @param acquired revision at which a reference agent last took the leader key without a promotion
  * @param released revision at which a reference agent last released the leader key
  * @param renewalRevision of the key {@code renewed}; 0 if it was absent
- * @param leaderKey of this read or, if the key was free, of an earlier one
  */
 public record LastStoreRead(
     Moment at,
@@ -21,8 +19,7 @@ public record LastStoreRead(
     long claimRevision,
     long acquired,
     long released,
-    long renewalRevision,
-    Optional<NewestLeaderKey> leaderKey) {
+    long renewalRevision) {
 
   public static LastStoreRead of(Observation seen) {
     StoreView store = seen.store();
@@ -37,7 +34,6 @@ public record LastStoreRead(
         store.timelines().claim().revision(),
         store.acquired(),
         store.released(),
-        RecordedRenewal.revision(store),
-        NewestLeaderKey.after(seen));
+        RecordedRenewal.revision(store));
   }
 }

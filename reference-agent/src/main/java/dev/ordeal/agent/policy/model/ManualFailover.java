@@ -21,4 +21,9 @@ public record ManualFailover(
   public boolean isSwitchover() {
     return leader.isPresent();
   }
+
+  /** Whether its time has come. As in Patroni, no schedule is followed in maintenance mode. */
+  boolean isDue(Instant now, boolean paused) {
+    return scheduledAt.map(at -> !paused && !now.isBefore(at)).orElse(true);
+  }
 }

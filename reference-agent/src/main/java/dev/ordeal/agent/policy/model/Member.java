@@ -103,6 +103,10 @@ public record Member(
 
   /** Its server, without a slot; empty without a valid address. */
   public Optional<Upstream> server() {
+    return server(name, connectUrl);
+  }
+
+  static Optional<Upstream> server(String name, String connectUrl) {
     return HostPort.of(connectUrl)
         .map(
             at -> new Upstream(name, at.host(), at.port().orElse(POSTGRES_PORT), Optional.empty()));

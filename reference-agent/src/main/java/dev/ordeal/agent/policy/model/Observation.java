@@ -198,6 +198,62 @@ public record Observation(
     return isNamedLeader() ? Optional.empty() : store().leaderMember();
   }
 
+  /** The newest state of the cluster that this node knew before this cycle. */
+  public ClusterRecord record() {
+    return memory.store().record();
+  }
+
+  /** Whether the store has gone back to an earlier state than this node knows. */
+  public boolean isStoreOutdated() {
+    return record().isAheadOf(store());
+  }
+
+  /**
+   * Whether a member has just reported a later state than this cycle has read. The store may be
+   * outdated, or only the read; the next one shows which.
+   */
+  public boolean isReadOutdated() {
+    return !isStoreOutdated()
+        && answers().stream()
+            .map(PeerAnswer::record)
+            .anyMatch(its ->
+                its.mayDescribe(server().data().systemIdentifier()) && its.isAheadOf(store()));
+  }
+
+  /** Whether commits were synchronous, but the key {@code sync} does not show who has them. */
+  public boolean isSyncLost() {
+    return !isStandbyCluster()
+        && (isStoreOutdated()
+            ? settings.isSynchronous() || record().sync().exists()
+            : settings.isSynchronous() && !store().sync().isValid());
+  }
+
+  /** The key {@code sync} or, if that is lost, its last known value, which may not be the last. */
+  public SyncState lastSync() {
+    return isSyncLost() ? record().sync() : store().sync();
+  }
+
+  /** The newest timeline that a leader is known to have claimed or begun; 0 if none is. */
+  public int newestTimeline() {
+    return Math.max(
+        record().timeline(), Math.max(store().timeline(), store().timelines().claim().timeline()));
+  }
+
+  /** The request for a failover or switchover, unless it is scheduled for later. */
+  public Optional<ManualFailover> dueRequest() {
+    return store().failover().filter(request -> request.isDue(wallClock, settings.paused()));
+  }
+
+  /** Whether a request that is due names this candidate. */
+  public boolean isCandidate(String name) {
+    return dueRequest().flatMap(ManualFailover::candidate).filter(name::equals).isPresent();
+  }
+
+  /** Whether an operator has requested a failover to {@code name}, which may lose writes. */
+  public boolean isForced(String name) {
+    return isCandidate(name) && dueRequest().filter(ManualFailover::isSwitchover).isEmpty();
+  }
+
   /** The answer of the member {@code name}, if it was asked. */
   public Optional<PeerAnswer> answer(String name) {
     return Optional.ofNullable(fromPeers.answers().get(name));

@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param position the greater of received and replayed position; empty if unknown
  * @param watchdogFailed whether it cannot lead because its watchdog does not work
  * @param impaired whether it reports an {@link Impairment} that prevents service
+ * @param unreplayedWal whether it has received more than it has replayed
+ * @param record {@link ClusterRecord#NONE} from Patroni and earlier releases
  */
 public record PeerAnswer(
     String name,
@@ -22,15 +24,8 @@ public record PeerAnswer(
     boolean watchdogFailed,
     boolean diskFull,
     boolean impaired,
-    Streamed streamed) {
-
-  /** What shows that a standby has streamed since its start, and so has no older WAL to replay. */
-  public enum Streamed {
-    UNKNOWN,
-    /** It has replayed a commit made after its start; this relies on the clocks of two machines. */
-    REPLAYED_NEWER_COMMIT,
-    RECEIVED_MORE_THAN_REPLAYED
-  }
+    boolean unreplayedWal,
+    ClusterRecord record) {
 
   /**
    * Whether it has all WAL up to and including the record at {@code end}. On a later timeline,
@@ -55,7 +50,8 @@ public record PeerAnswer(
         watchdogFailed,
         diskFull,
         impaired,
-        streamed);
+        unreplayedWal,
+        record);
   }
 
   /** Whether it answered and its tags, watchdog and disk let it lead. */
@@ -79,6 +75,7 @@ public record PeerAnswer(
         false,
         false,
         false,
-        Streamed.UNKNOWN);
+        false,
+        ClusterRecord.NONE);
   }
 }

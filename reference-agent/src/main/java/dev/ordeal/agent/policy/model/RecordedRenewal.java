@@ -7,7 +7,8 @@ import java.util.Optional;
  * The key {@code renewed}, in stores without {@link StoreCapability#LEASE_LEFT}. A reference agent
  * writes it with the leader key, and after each renewal while its lease holds that key. Its
  * deadline counts from before the last of these writes; the other members count from after it. So
- * it does not matter when or why the store ends the lease.
+ * it does not matter when or why the store ends the lease. In other stores it is written only after
+ * a {@linkplain RemainingLease#lateAfter late} renewal.
  *
  * @param lease that was renewed; {@link LeaseId#NONE} if the value is unreadable
  * @param revision of the key

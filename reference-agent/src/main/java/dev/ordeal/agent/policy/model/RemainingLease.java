@@ -68,6 +68,17 @@ public record RemainingLease(LeaseId lease, Moment asked, Moment until, Moment a
     return until.minus(SOONER);
   }
 
+  /** The time between two renewals after which the second has to be recorded in the store. */
+  public static Duration lateAfter(Duration timeToLive) {
+    return Duration.ofSeconds(timeToLive.toSeconds() / 2);
+  }
+
+  /** Whether the next renewal is certain to be {@linkplain #lateAfter late}. */
+  boolean isHalfOver(Duration timeToLive) {
+    return until.since(asked).plus(PRECISION).compareTo(timeToLive.minus(lateAfter(timeToLive)))
+        <= 0;
+  }
+
   /** Whether the remaining time shows that the leader has missed a renewal. */
   public boolean isOverdue(Timing timing) {
     return until.since(asked).compareTo(leastLeft(timing)) < 0;

@@ -44,7 +44,9 @@ public record StoreView(
     Set<UnreadableKey> unreadable,
     Optional<String> bootstrapping,
     Optional<Ballot> ballot,
-    long acquired) {
+    long acquired,
+    Epoch epoch,
+    Optional<UnfencedLeader> unfenced) {
 
   /**
    * The key {@code config}.
@@ -85,7 +87,7 @@ public record StoreView(
     failsafe = Collections.unmodifiableMap(new LinkedHashMap<>(failsafe));
   }
 
-  /** A view without a recorded renewal, acquisition or bootstrap, an unreadable key or a ballot. */
+  /** A view of valid keys, without most of those that only reference agents write. */
   public StoreView(
       Optional<LeaderKey> leader,
       SortedMap<String, Member> members,
@@ -113,7 +115,9 @@ public record StoreView(
         Set.of(),
         Optional.empty(),
         Optional.empty(),
-        0);
+        0,
+        Epoch.FIRST,
+        Optional.empty());
   }
 
   /** A view with nothing but a remembered configuration. */
@@ -133,25 +137,42 @@ public record StoreView(
 
   /** A copy with newer slot positions than those in {@code status}. */
   public StoreView withSlots(Map<String, Lsn> newer) {
-    return newer.isEmpty()
+    return newer.isEmpty() ? this : with(timelines, status.withSlots(newer), failsafe);
+  }
+
+  /** A copy in which each unreadable key has its value from the previous read. */
+  public StoreView withLastValidValues(StoreView previous) {
+    return unreadable.isEmpty()
         ? this
-        : new StoreView(
-            leader,
-            members,
-            configuration,
-            initialize,
-            failover,
-            timelines,
-            released,
-            status.withSlots(newer),
-            sync,
-            failsafe,
-            renewal,
-            statusSeen,
-            unreadable,
-            bootstrapping,
-            ballot,
-            acquired);
+        : with(
+            isUnreadable(UnreadableKey.HISTORY)
+                ? new Timelines(previous.timelines.history, timelines.claim)
+                : timelines,
+            isUnreadable(UnreadableKey.STATUS) ? previous.status : status,
+            isUnreadable(UnreadableKey.FAILSAFE) ? previous.failsafe : failsafe);
+  }
+
+  private StoreView with(
+      Timelines newTimelines, ClusterStatus newStatus, Map<String, String> newFailsafe) {
+    return new StoreView(
+        leader,
+        members,
+        configuration,
+        initialize,
+        failover,
+        newTimelines,
+        released,
+        newStatus,
+        sync,
+        newFailsafe,
+        renewal,
+        statusSeen,
+        unreadable,
+        bootstrapping,
+        ballot,
+        acquired,
+        epoch,
+        unfenced);
   }
 
   /** The cluster's system identifier, if {@code initialize} holds one. */
@@ -171,11 +192,6 @@ public record StoreView(
   /** The leader's member, with nothing but a name if it has no member key. */
   public Optional<Member> leaderMember() {
     return leader.map(key -> member(key.name()).orElseGet(() -> Member.unknown(key.name())));
-  }
-
-  /** Whether the pending failover or switchover request names this candidate. */
-  public boolean isCandidate(String name) {
-    return failover.flatMap(ManualFailover::candidate).filter(name::equals).isPresent();
   }
 
   public Optional<Member> member(String name) {

@@ -35,6 +35,11 @@ public record SyncState(
     return of("", List.of(), 0, revision);
   }
 
+  /** Whether the key exists and can be read. */
+  public boolean isValid() {
+    return leader.filter(name -> !name.isEmpty()).isPresent();
+  }
+
   public boolean exists() {
     return leader.isPresent();
   }

@@ -20,9 +20,9 @@ import java.util.Optional;
  * gone too or already under another lease.
  *
  * <p>Without {@link StoreCapability#LEASE_LEFT}, the delay follows from {@link RecordedRenewal} or
- * {@link FormerPatroniLeader}. With it: if the lease expired on time, a missed renewal was seen
- * before. Limit: this is wrong if that renewal arrived late, between two queries, and the store
- * ended the lease before the second.
+ * {@link FormerPatroniLeader}. With it: if the lease expired on time, half of it was seen to have
+ * passed without a renewal. A renewal that is later than that counts only once the leader has
+ * recorded it.
  *
  * @param until the former leader may still write until then
  * @param leaderUnknown whether a Patroni member may have led since the last leader that was seen
@@ -157,9 +157,16 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
         .lastLeader()
         .leaseLeft()
         .filter(left -> missedNothing && !wasTakenBack(seen) && isRecent(seen, left.asked()))
-        .filter(
-            left -> left.isOverdue(seen.settings().timing()) && !seen.now().isBefore(left.until()))
-        .map(RemainingLease::atMost)
+        .filter(left ->
+            left.isOverdue(seen.settings().timing())
+                && left.isHalfOver(seen.settings().timing().timeToLive())
+                && !seen.now().isBefore(left.until()))
+        .map(left ->
+            seen.store()
+                .renewal()
+                .filter(late -> late.lease().equals(left.lease()))
+                .map(late -> max(late.writesUntil(), left.atMost()))
+                .orElse(left.atMost()))
         .orElse(afterTimeToLive(seen));
   }
 
@@ -218,6 +225,7 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
     return seen.store().status().optime().isEmpty()
         && !seen.store().isUnreadable(UnreadableKey.STATUS)
         && seen.memory().lastLeader().name().isEmpty()
+        && seen.record().leader().isEmpty()
         && (!isCopy || seen.isStandbyCluster());
   }
 
@@ -234,10 +242,11 @@ public record TakeoverDelay(Moment until, boolean leaderUnknown) {
             .filter(lines -> !lines.isEmpty())
             .flatMap(lines -> lines.getLast().newLeader());
     Optional<String> recorded =
-        store.sync().leader().or(() -> promoted).or(() -> seen.memory().lastLeader().name());
+        seen.lastSync().leader().or(() -> promoted).or(() -> seen.memory().lastLeader().name());
     return !store.isUnreadable(UnreadableKey.TIMELINE)
         && !store.isUnreadable(UnreadableKey.HISTORY)
-        && store.timelines().claim().timeline() <= seen.server().wal().timeline().orElse(0)
+        && seen.record().leaderName().stream().allMatch(seen.me()::equals)
+        && seen.newestTimeline() <= seen.server().wal().timeline().orElse(0)
         && recorded.map(seen.me()::equals).orElseGet(() -> hasBootstrappedCluster(seen));
   }
 

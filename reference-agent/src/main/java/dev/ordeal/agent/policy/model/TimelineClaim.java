@@ -43,7 +43,8 @@ public record TimelineClaim(int timeline, long revision) {
     return Stream.of(
             store.members().values().stream().map(member -> member.replication().timeline()),
             seen.answers().stream().map(PeerAnswer::timeline),
-            Stream.of(seen.server().wal().timeline()))
+            seen.answers().stream().map(answer -> Optional.of(answer.record().timeline())),
+            Stream.of(seen.server().wal().timeline(), Optional.of(seen.record().timeline())))
         .flatMap(timelines -> timelines.flatMap(Optional::stream))
         .reduce(Math.max(store.timeline(), store.timelines().claim().timeline()), Math::max);
   }

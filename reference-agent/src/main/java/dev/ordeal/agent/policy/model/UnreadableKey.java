@@ -3,8 +3,8 @@ package dev.ordeal.agent.policy.model;
 import java.util.Locale;
 
 /**
- * A key that exists with an invalid value. The view shows it as absent, but what it would have said
- * is unknown.
+ * A key that exists with an invalid value. The view shows its last valid value if the agent has
+ * read the store without interruption since, and otherwise none.
  */
 public enum UnreadableKey {
   STATUS,

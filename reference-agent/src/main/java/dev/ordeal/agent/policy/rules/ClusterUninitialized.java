@@ -1,9 +1,9 @@
 package dev.ordeal.agent.policy.rules;
 
+import dev.ordeal.agent.policy.election.Votes;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
-import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Rule;
 import java.util.Optional;
 
@@ -11,9 +11,8 @@ import java.util.Optional;
  * A replica initializes the cluster only if it has seen a leader here, which means that the keys
  * were deleted; otherwise its primary may belong to another cluster. Without this exception the
  * cluster would stay without a leader if no primary runs at that moment. With synchronous
- * replication the deleted keys no longer tell which members have every acknowledged write. The last
- * leader has them if all others answer and none is ahead of it: no member has led since. Otherwise
- * a primary has to return.
+ * replication it must also be able to win the election: Patroni and earlier releases join it as
+ * soon as the key exists, and would not wait for the last leader.
  */
 final class ClusterUninitialized extends Rule {
   ClusterUninitialized() {
@@ -21,7 +20,7 @@ final class ClusterUninitialized extends Rule {
         "cluster-uninitialized",
         "If the DCS has no system identifier, publish that of this data directory. A replica does"
             + " so only if it has seen a leader in this cluster and, with synchronous replication,"
-            + " was the last leader itself.");
+            + " is known to have every commit.");
   }
 
   @Override
@@ -48,20 +47,7 @@ final class ClusterUninitialized extends Rule {
   }
 
   private static boolean hasLostItsKeys(Observation seen) {
-    Optional<String> last = seen.memory().lastLeader().name();
-    return seen.settings().isSynchronous()
-        ? last.filter(seen.me()::equals).isPresent()
-            && seen.answers().stream().allMatch(answer -> isNotAhead(seen, answer))
-        : last.isPresent();
-  }
-
-  private static boolean isNotAhead(Observation seen, PeerAnswer answer) {
-    return answer.isReplica()
-        && isAtMost(answer.timeline(), seen.server().wal().timeline())
-        && isAtMost(answer.position(), seen.server().wal().position());
-  }
-
-  private static <T extends Comparable<T>> boolean isAtMost(Optional<T> its, Optional<T> mine) {
-    return its.isPresent() && mine.isPresent() && its.get().compareTo(mine.get()) <= 0;
+    return (seen.record().leader().isPresent() || seen.memory().lastLeader().name().isPresent())
+        && Votes.objection(seen).isEmpty();
   }
 }

@@ -24,7 +24,7 @@ public final class DiskFull extends Rule {
 
   @Override
   public Optional<Decision> evaluate(Observation seen) {
-    if (!concerns(seen) || isAlreadyRequested(seen)) {
+    if (!concerns(seen) || seen.dueRequest().isPresent()) {
       return Optional.empty();
     }
     List<String> eligible =
@@ -45,10 +45,5 @@ public final class DiskFull extends Rule {
         && seen.server().isPrimary()
         && seen.server().data().diskFull()
         && !seen.settings().paused();
-  }
-
-  /** A switchover scheduled for later does not count. */
-  private static boolean isAlreadyRequested(Observation seen) {
-    return seen.store().failover().filter(request -> Switchovers.isDue(seen, request)).isPresent();
   }
 }

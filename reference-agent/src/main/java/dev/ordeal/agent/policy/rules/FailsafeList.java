@@ -1,5 +1,7 @@
 package dev.ordeal.agent.policy.rules;
 
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StoreMemory;
 import dev.ordeal.agent.policy.model.StoreView;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,8 +13,20 @@ import java.util.TreeMap;
 public final class FailsafeList {
   private FailsafeList() {}
 
-  /** The value for the key: API addresses of all members by name. */
-  static SortedMap<String, String> of(StoreView store) {
+  /**
+   * The value for the key. Member keys expire while the store is down, so no member is removed
+   * before it has had a time to live to write its key again.
+   */
+  static SortedMap<String, String> of(Observation seen) {
+    SortedMap<String, String> addresses = members(seen.store());
+    if (seen.now()
+        .isBefore(StoreMemory.reachableSince(seen).plus(seen.settings().timing().timeToLive()))) {
+      seen.store().failsafe().forEach(addresses::putIfAbsent);
+    }
+    return addresses;
+  }
+
+  private static SortedMap<String, String> members(StoreView store) {
     SortedMap<String, String> addresses = new TreeMap<>();
     store.members().values().stream()
         .filter(member -> !member.apiUrl().isEmpty())
@@ -25,7 +39,7 @@ public final class FailsafeList {
    * This leader may have written the list since it was read, with or without an answer.
    */
   public static SortedMap<String, String> toAsk(StoreView store, String me) {
-    SortedMap<String, String> addresses = of(store);
+    SortedMap<String, String> addresses = members(store);
     addresses.putAll(store.failsafe());
     addresses.remove(me);
     return addresses;

@@ -19,6 +19,7 @@ public final class HaPolicy implements Policy {
       List.of(
           new FailsafeAgreed(),
           new ServerGuarded(),
+          new LeaderFenced(),
           new ReplayNeedsRestart(),
           new BallotClosed(),
           new StandbyNeeded());
@@ -50,6 +51,7 @@ public final class HaPolicy implements Policy {
           new PausedReplicaLeads(),
           new ClusterDemoted(),
           new Promotion(),
+          new StoreOutdated(),
           new HandoverInProgress(),
           new DiskFull(),
           new BallotWon(),

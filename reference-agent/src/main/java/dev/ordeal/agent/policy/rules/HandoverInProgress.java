@@ -27,7 +27,6 @@ public final class HandoverInProgress extends Rule {
     return request(seen)
         .filter(_ -> seen.server().isPrimary())
         .filter(request -> Switchovers.objection(seen, request).isEmpty())
-        .filter(request -> Switchovers.isDue(seen, request))
         .flatMap(request -> {
           List<String> eligible = Switchovers.eligible(seen, request);
           return eligible.isEmpty()
@@ -37,8 +36,7 @@ public final class HandoverInProgress extends Rule {
   }
 
   private static Optional<ManualFailover> request(Observation seen) {
-    return seen.store()
-        .failover()
+    return seen.dueRequest()
         .filter(_ -> seen.leads() && leadsByServer(seen) && !isMissingFromSync(seen));
   }
 
@@ -59,9 +57,7 @@ public final class HandoverInProgress extends Rule {
     if (stale.isPresent()) {
       return decide(stale.get(), new Action.ClearFailover(request.revision()));
     }
-    if (!Switchovers.isDue(seen, request)) {
-      return Optional.empty();
-    }
+
     List<String> eligible = Switchovers.eligible(seen, request);
     if (eligible.isEmpty()) {
       return decide(
@@ -73,8 +69,6 @@ public final class HandoverInProgress extends Rule {
     }
     return decide(
         "manual failover: demoting myself",
-        seen.server().isPrimary()
-            ? new Action.HandOver(Switchovers.successors(seen, eligible))
-            : new Action.ReleaseLeaderKey());
+        seen.server().isPrimary() ? new Action.HandOver(eligible) : new Action.ReleaseLeaderKey());
   }
 }

@@ -49,7 +49,7 @@ final class Housekeeping {
         .ifPresent(actions::add);
     actions.add(new Action.WriteStatus());
     Map<String, String> failsafe =
-        seen.settings().failsafeMode() ? FailsafeList.of(seen.store()) : Map.of();
+        seen.settings().failsafeMode() ? FailsafeList.of(seen) : Map.of();
     if (!failsafe.equals(seen.store().failsafe())
         || seen.store().isUnreadable(UnreadableKey.FAILSAFE)) {
       actions.add(new Action.WriteFailsafe(failsafe));

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.policy.rules;
 
+import dev.ordeal.agent.policy.election.CatchUp;
 import dev.ordeal.agent.policy.election.Election;
 import dev.ordeal.agent.policy.election.Votes;
 import dev.ordeal.agent.policy.model.Action;
@@ -17,7 +18,8 @@ final class LeaderRace extends Rule {
     super(
         "leader-race",
         "If the leader key is free, the healthiest replica acquires it and is promoted. In a"
-            + " standby cluster it follows the remote primary instead.");
+            + " standby cluster it follows the remote primary instead. If the replica with the most"
+            + " WAL does not take the key, the others stream that WAL from it.");
   }
 
   @Override
@@ -37,7 +39,14 @@ final class LeaderRace extends Rule {
     }
     Optional<String> objection = Election.objection(seen);
     if (objection.isPresent()) {
-      return decide(objection.get());
+      return CatchUp.source(seen)
+          .filter(source ->
+              seen.server().replication().upstream().filter(source::sameServerAs).isEmpty())
+          .flatMap(source ->
+              decide(
+                  objection.get() + "; streaming the missing WAL from " + source.name(),
+                  new Action.Follow(Optional.of(source))))
+          .or(() -> decide(objection.get()));
     }
     if (seen.isStandbyCluster()) {
       return decide(

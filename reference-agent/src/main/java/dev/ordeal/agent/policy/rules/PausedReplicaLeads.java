@@ -22,7 +22,7 @@ final class PausedReplicaLeads extends Rule {
         || seen.isStandbyCluster()) {
       return Optional.empty();
     }
-    return seen.store().isCandidate(seen.me()) || seen.isPromotionPending()
+    return seen.isCandidate(seen.me()) || seen.isPromotionPending()
         ? Optional.empty()
         : decide(
             "PAUSE: released leader key because postgres is not running as a primary",

@@ -36,7 +36,7 @@ final class PrimaryWithoutKey extends Rule {
     }
     if (wasReplaced(seen, mine)) {
       return decide(
-          "demoting self because " + seen.store().sync().leader().orElse("") + " has taken over",
+          "demoting self because " + seen.lastSync().leader().orElse("") + " has taken over",
           new Action.Demote(StopMode.IMMEDIATE, false));
     }
     if (seen.answers().stream().anyMatch(PeerAnswer::primary)) {
@@ -60,7 +60,7 @@ final class PrimaryWithoutKey extends Rule {
     if (seen.settings().paused() && timeline > Math.max(1, seen.store().timeline())) {
       return false;
     }
-    return seen.store().timelines().claim().timeline() > timeline
-        && seen.store().sync().leader().filter(name -> !name.equals(seen.me())).isPresent();
+    return seen.newestTimeline() > timeline
+        && seen.lastSync().leader().filter(name -> !name.equals(seen.me())).isPresent();
   }
 }

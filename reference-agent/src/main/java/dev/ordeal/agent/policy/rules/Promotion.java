@@ -50,6 +50,7 @@ final class Promotion extends Rule {
   /** Actions of the key's holder, in this order. */
   static List<Action> actions(Observation seen) {
     List<Action> actions = new ArrayList<>(SynchronousSteps.beforePromotion(seen));
+    actions.addAll(StoreOutdated.afterElection(seen));
     actions.add(new Action.Promote());
     actions.addAll(Switchovers.clearRequest(seen));
     return actions;

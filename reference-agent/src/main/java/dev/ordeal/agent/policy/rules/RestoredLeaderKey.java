@@ -4,14 +4,14 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.Member;
-import dev.ordeal.agent.policy.model.NewestLeaderKey;
-import dev.ordeal.agent.policy.model.NewestLeaderKey.Restored;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Rule;
+import dev.ordeal.agent.policy.model.StoreMemory;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.UnreadableKey;
+import dev.ordeal.world.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +21,12 @@ import java.util.Optional;
  * accepts writes. The member that it names has won no election and must not be promoted.
  */
 public final class RestoredLeaderKey extends Rule {
+  /**
+   * The restore that brought a key back.
+   *
+   * @param lastLeader the holder of the key before the restore
+   */
+  private record Restored(Moment noticed, String lastLeader) {}
 
   RestoredLeaderKey() {
     super(
@@ -40,6 +46,14 @@ public final class RestoredLeaderKey extends Rule {
           : decide(
               "the DCS was restored from a snapshot; waiting for a lease to take the leader key"
                   + " back");
+    }
+    if (seen.isNamedLeader()
+        && !seen.server().isPrimary()
+        && seen.job().isEmpty()
+        && seen.isReadOutdated()) {
+      return decide(
+          "another member has seen a later state of the DCS; reading it again",
+          new Action.WakeUp());
     }
     return heldSince(seen).flatMap(restored -> holding(seen, restored));
   }
@@ -87,14 +101,28 @@ public final class RestoredLeaderKey extends Rule {
         && seen.otherLeader().filter(Member::isReferenceAgent).isPresent();
   }
 
+  /** Whether this rule needs the answers of other members. */
+  public static boolean needsPeers(Observation seen) {
+    return heldSince(seen).isPresent()
+        || (StoreMemory.isKeyInherited(seen)
+            && (seen.server().isDown() || seen.server().isReplica()));
+  }
+
   /** The restore that has made this node the holder of the key; empty if there was none. */
-  public static Optional<Restored> heldSince(Observation seen) {
+  private static Optional<Restored> heldSince(Observation seen) {
     boolean takesOver = seen.job().filter(job -> job.kind() == Job.Kind.PROMOTE).isPresent();
     return restored(seen).filter(_ -> seen.isNamedLeader() && !takesOver);
   }
 
   private static Optional<Restored> restored(Observation seen) {
-    boolean applies = seen.storeReachable() && seen.store().leader().isPresent();
-    return NewestLeaderKey.after(seen).filter(_ -> applies).flatMap(NewestLeaderKey::restored);
+    // A primary that has taken the key in an emptied store holds one with a lower revision too.
+    boolean applies =
+        seen.storeReachable()
+            && seen.record().isAheadOfLeaderKey(seen.store())
+            && !(seen.isNamedLeader() && seen.server().isPrimary());
+    return seen.record()
+        .leaderName()
+        .filter(last -> applies && !seen.store().isLeader(last))
+        .map(last -> new Restored(seen.memory().store().outdatedSince().orElse(seen.now()), last));
   }
 }

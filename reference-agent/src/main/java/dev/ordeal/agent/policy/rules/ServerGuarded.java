@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Rule;
+import dev.ordeal.agent.policy.model.UnfencedLeader;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -30,16 +31,41 @@ final class ServerGuarded extends Rule {
         seen.server().mayTakeWrites()
             || seen.isPromotionPending()
             || seen.job().filter(job -> GUARDED_JOBS.contains(job.kind())).isPresent();
+    if (seen.settings().paused() && mayWrite && seen.otherLeader().isEmpty()) {
+      return inMaintenance(seen);
+    }
     if (seen.settings().paused() || !mayWrite) {
       return decide("the server needs no guardian", new Action.ReleaseServer());
     }
-    // An agent started beside a running primary leads by its predecessor's lease until it has moved
-    // the key; the guardian's deadline follows that lease until then.
-    Optional<LeaseId> ofKey = seen.store().leader().map(LeaderKey::lease);
-    if (seen.leads() && ofKey.equals(seen.lease().id())) {
-      return decide("the server may write", new Action.GuardServer(ofKey.orElseThrow()));
+    Optional<LeaseId> lease = leaseOfKey(seen);
+    if (lease.isPresent()) {
+      return decide("the server may write", new Action.GuardServer(lease.get()));
     }
     return seen.otherLeader()
         .flatMap(_ -> decide("another node is the leader", new Action.StopFeedingWatchdog()));
+  }
+
+  /**
+   * The lease by which this node leads. An agent started beside a running primary leads by its
+   * predecessor's lease until it has moved the key; the guardian's deadline follows that one until
+   * then.
+   */
+  static Optional<LeaseId> leaseOfKey(Observation seen) {
+    return seen.store()
+        .leader()
+        .map(LeaderKey::lease)
+        .filter(lease -> seen.leads() && seen.lease().id().equals(Optional.of(lease)));
+  }
+
+  /** The guardian stays as it is until the store warns the other members. */
+  private Optional<Decision> inMaintenance(Observation seen) {
+    Optional<UnfencedLeader> mark =
+        seen.store().unfenced().filter(it -> it.name().equals(seen.me()));
+    boolean isCurrent =
+        mark.map(UnfencedLeader::lease).equals(seen.store().leader().map(LeaderKey::lease));
+    String reason = "the server needs no guardian in maintenance mode";
+    return seen.storeReachable() && seen.isNamedLeader() && !isCurrent
+        ? decide(reason, new Action.MarkUnfenced(), new Action.ReleaseServer())
+        : mark.flatMap(_ -> decide(reason, new Action.ReleaseServer()));
   }
 }

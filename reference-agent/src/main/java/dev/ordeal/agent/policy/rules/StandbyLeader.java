@@ -37,6 +37,7 @@ final class StandbyLeader extends Rule {
   /** Actions of a node that takes the free key of a standby cluster, in this order. */
   static List<Action> takingOver(Observation seen) {
     List<Action> actions = new ArrayList<>(List.of(new Action.TakeLeaderKey()));
+    actions.addAll(StoreOutdated.afterElection(seen));
     actions.addAll(Switchovers.clearRequest(seen));
     actions.add(new Action.Follow(ReplicationSources.remote(seen)));
     return actions;

@@ -61,7 +61,10 @@ public final class FastFailover {
     if (!isSupported(seen)) {
       return Optional.of("this DCS does not support it");
     }
-    if (settings.paused()) {
+    if (seen.isStoreOutdated()) {
+      return Optional.of("the DCS was restored or replaced");
+    }
+    if (settings.paused() || seen.store().unfenced().isPresent()) {
       return Optional.of("the cluster is in maintenance mode");
     }
     if (!settings.isSynchronous()) {

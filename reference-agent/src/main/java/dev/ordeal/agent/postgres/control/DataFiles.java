@@ -1,5 +1,6 @@
 package dev.ordeal.agent.postgres.control;
 
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.TimelineFiles;
@@ -51,4 +52,9 @@ public interface DataFiles {
 
   /** The saved copy; empty if it is missing or unreadable. */
   Optional<Map<String, Object>> kept();
+
+  /** Saves the record beside the data directory, durably. */
+  void saveRecord(ClusterRecord record);
+
+  Optional<ClusterRecord> savedRecord();
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.postgres.local;
 
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.postgres.configuration.KeptConfiguration;
 import dev.ordeal.agent.postgres.control.DataFiles;
@@ -8,6 +9,7 @@ import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.ControlFile;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
 import dev.ordeal.agent.postgres.storage.DiskReserve;
+import dev.ordeal.agent.postgres.storage.RecordFile;
 import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
 import dev.ordeal.agent.postgres.storage.WalDiskProbe;
@@ -18,7 +20,11 @@ import java.util.Optional;
 
 /** The data directory on this machine. */
 record LocalDataFiles(
-    DataDirectory directory, DiskReserve reserve, ControlFile controlFile, SlotCopies slotCopies)
+    DataDirectory directory,
+    DiskReserve reserve,
+    RecordFile recordFile,
+    ControlFile controlFile,
+    SlotCopies slotCopies)
     implements DataFiles {
   @Override
   public Server.DataDirectory state() {
@@ -93,5 +99,15 @@ record LocalDataFiles(
   @Override
   public Optional<Map<String, Object>> kept() {
     return new KeptConfiguration(directory.path()).read();
+  }
+
+  @Override
+  public void saveRecord(ClusterRecord record) {
+    recordFile.write(record);
+  }
+
+  @Override
+  public Optional<ClusterRecord> savedRecord() {
+    return recordFile.read();
   }
 }

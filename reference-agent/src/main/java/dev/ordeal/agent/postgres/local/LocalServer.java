@@ -16,6 +16,7 @@ import dev.ordeal.agent.postgres.slots.SlotCopies;
 import dev.ordeal.agent.postgres.storage.ControlFile;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
 import dev.ordeal.agent.postgres.storage.DiskReserve;
+import dev.ordeal.agent.postgres.storage.RecordFile;
 import dev.ordeal.world.World;
 
 /** The PostgreSQL server on this machine, behind its ports. */
@@ -38,6 +39,7 @@ public record LocalServer(
         new LocalDataFiles(
             directory,
             DiskReserve.beside(directory),
+            RecordFile.beside(directory.path(), settings.scope()),
             new ControlFile(settings, directory),
             slotCopies);
     var ports =

@@ -44,22 +44,13 @@ class SwitchoversTest {
   }
 
   @Test
-  void a_failover_waits_for_that_only_if_the_leader_is_the_only_voter() {
-    Seen withVoters = onlyVoter().sync("node1", Set.of("node2", "node3"), 1);
-    assertThat(withVoters.decision().actions()).contains(TO_NODE3);
-
-    assertWaitsFor(onlyVoter(), "node3 to stream from this node");
-    assertThat(onlyVoter().standby("node3", "async", 1000).decision().actions()).contains(TO_NODE3);
-  }
-
-  @Test
-  void the_only_voter_keeps_leading_while_it_cannot_transfer_the_key() {
+  void a_failover_needs_neither_a_voter_nor_a_transfer_of_the_key() {
     for (Seen seen :
         List.of(
+            onlyVoter(),
             onlyVoter().storeWithout(StoreCapability.HANDOVER),
             onlyVoter().settings(Settings.paused(SynchronousMode.QUORUM)))) {
-      assertWaitsFor(seen.standby("node3", "async", 1000), "a standby to join the quorum");
-      assertThat(seen.sync("node1", Set.of("node3"), 0).decision().actions()).contains(TO_NODE3);
+      assertThat(seen.decision().actions()).contains(TO_NODE3);
     }
   }
 
@@ -122,12 +113,10 @@ class SwitchoversTest {
             .answers("node3", false, 1000);
     decides(other, "leader-race");
     Seen candidate =
-        Seen.replica()
-            .noLeader()
-            .failoverRequest(Optional.of("node2"), Optional.of("node1"))
-            .answers("node3", false, 2000);
+        Seen.replica().noLeader().failoverRequest(Optional.of("node2"), Optional.of("node1"));
+    decides(candidate.answers("node3", false, 2000), "leader-race");
     decides(
-        candidate,
+        candidate.answers("node3", false, 1000, new Tags(Map.of("failover_priority", 2))),
         "leader-race",
         new Action.TakeLeaderKey(),
         new Action.Promote(),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
-import dev.ordeal.agent.policy.model.PeerAnswer.Streamed;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.util.Map;
 import java.util.Optional;
@@ -13,12 +12,12 @@ import org.junit.jupiter.api.Test;
 
 /** node1 needs the vote of node3, which may have restarted with WAL that it has not replayed. */
 class VotesTest {
-  private static Seen election(Streamed evidence) {
+  private static Seen election(boolean unreplayedWal) {
     return Seen.replica()
         .noLeader()
         .mode(SynchronousMode.QUORUM, false, 1)
         .sync("node2", Set.of("node1", "node3"), 1)
-        .peersStreamed(evidence)
+        .peersHaveUnreplayedWal(unreplayedWal)
         .answers("node3", false, 1000);
   }
 
@@ -28,7 +27,7 @@ class VotesTest {
 
   @Test
   void a_reference_agent_votes_if_it_knows_the_end_of_its_wal() {
-    Seen seen = election(Streamed.UNKNOWN).referenceAgent("node3");
+    Seen seen = election(false).referenceAgent("node3");
     assertThat(stands(seen)).as("an earlier release after a restart").isFalse();
     assertThat(stands(seen.published("node3", Map.of("agent", "reference", "receive_lsn", 1000))))
         .isTrue();
@@ -37,8 +36,7 @@ class VotesTest {
 
   @Test
   void patroni_does_not_vote_without_a_received_position() {
-    Seen restarted =
-        election(Streamed.REPLAYED_NEWER_COMMIT).published("node3", Map.of("replay_lsn", 1000));
+    Seen restarted = election(false).published("node3", Map.of("replay_lsn", 1000));
     assertThat(restarted.decision().reason())
         .isEqualTo("not allowed to promote: not enough votes for the quorum: 0 of 1");
     assertThat(
@@ -47,32 +45,32 @@ class VotesTest {
   }
 
   @Test
-  void a_manual_failover_accepts_unconfirmed_positions_but_a_switchover_does_not() {
-    Seen seen = election(Streamed.UNKNOWN).published("node3", Map.of("replay_lsn", 1000));
+  void a_manual_failover_needs_no_votes_but_a_switchover_does() {
+    Seen seen = election(false).published("node3", Map.of("replay_lsn", 1000));
     assertThat(stands(seen.failoverRequest(Optional.of("node2"), Optional.of("node1")))).isFalse();
     assertThat(stands(seen.failoverRequest(Optional.empty(), Optional.of("node1")))).isTrue();
-    assertThat(stands(seen.answers("node3", false, 2000))).isFalse();
+    assertThat(stands(seen.answers("node3", false, 2000))).isTrue();
+    assertThat(stands(seen.silent("node3"))).isTrue();
   }
 
   @Test
   void a_member_key_from_before_the_restart_confirms_no_other_position() {
     Seen seen =
-        election(Streamed.UNKNOWN)
+        election(false)
             .published("node3", Map.of("replay_lsn", 900, "receive_lsn", 1000))
             .answers("node3", false, 900);
     assertThat(stands(seen)).isFalse();
   }
 
   @Test
-  void patroni_before_4_1_votes_once_it_has_replayed_a_commit_from_after_its_start() {
-    assertThat(stands(election(Streamed.UNKNOWN))).isFalse();
-    assertThat(stands(election(Streamed.REPLAYED_NEWER_COMMIT))).isTrue();
+  void patroni_before_4_1_does_not_vote_with_a_position_that_may_be_only_the_replayed_one() {
+    assertThat(stands(election(false))).isFalse();
   }
 
   @Test
   void without_a_member_key_only_a_received_position_beyond_the_replayed_one_votes() {
-    assertThat(stands(election(Streamed.REPLAYED_NEWER_COMMIT).without("node3"))).isFalse();
-    assertThat(stands(election(Streamed.RECEIVED_MORE_THAN_REPLAYED).without("node3"))).isTrue();
+    assertThat(stands(election(false).without("node3"))).isFalse();
+    assertThat(stands(election(true).without("node3"))).isTrue();
   }
 
   @Test

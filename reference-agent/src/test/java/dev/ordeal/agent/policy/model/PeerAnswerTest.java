@@ -21,7 +21,8 @@ class PeerAnswerTest {
             false,
             false,
             false,
-            PeerAnswer.Streamed.UNKNOWN)
+            false,
+            ClusterRecord.NONE)
         .hasAll(END, Optional.of(3));
   }
 
@@ -49,7 +50,8 @@ class PeerAnswerTest {
             false,
             false,
             false,
-            PeerAnswer.Streamed.UNKNOWN);
+            false,
+            ClusterRecord.NONE);
     assertThat(answer.hasAll(END, Optional.of(3))).isFalse();
     assertThat(answer.orTimeline(Optional.of(3)).hasAll(END, Optional.of(3))).isTrue();
   }

@@ -73,7 +73,7 @@ final class TakeoverDelayTest {
         leaseEnded(gone)
             .mode(SynchronousMode.QUORUM, false, 1)
             .sync("node2", Set.of("node1", "node3"), 1)
-            .peersStreamed(PeerAnswer.Streamed.RECEIVED_MORE_THAN_REPLAYED);
+            .peersHaveUnreplayedWal(true);
 
     takesTheKey(seen.askedAgo(SECOND));
     Decision tooEarly = seen.askedAgo(SECOND.plusMillis(1)).decision();

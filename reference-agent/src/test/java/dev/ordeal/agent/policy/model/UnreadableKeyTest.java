@@ -30,7 +30,7 @@ final class UnreadableKeyTest {
 
   @Test
   void only_a_requested_candidate_is_promoted_if_a_limit_cannot_be_checked() {
-    isBlocked(election(), STATUS);
+    isBlocked(election().neverLed(), STATUS);
     isBlocked(election().settings(Settings.failsafe()), FAILSAFE);
     isBlocked(election().settings(Settings.checkingTimelines()), HISTORY);
   }
@@ -65,5 +65,13 @@ final class UnreadableKeyTest {
   void a_primary_without_the_key_goes_by_the_claim_if_the_history_is_invalid() {
     Seen primary = Seen.leader().noLeader().claimed(2, 9).unreadable(HISTORY);
     assertThat(primary.decision().reason()).endsWith("is behind the cluster's 2");
+  }
+
+  @Test
+  void an_agent_that_has_read_the_store_without_interruption_knows_the_last_valid_value() {
+    StoreView valid = election().now().store();
+    StoreView invalid = election().neverLed().unreadable(STATUS).now().store();
+    assertThat(invalid.withLastValidValues(valid).status()).isEqualTo(valid.status());
+    assertThat(election().unreadable(STATUS).decision().takesKey()).isTrue();
   }
 }

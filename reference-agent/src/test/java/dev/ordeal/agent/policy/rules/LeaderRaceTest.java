@@ -161,7 +161,7 @@ class LeaderRaceTest {
 
   /** The last leader is no voter: while it still replays it reports too low a position. */
   @Test
-  void in_quorum_mode_the_last_leader_is_no_voter_and_ignores_members_without_votes() {
+  void in_quorum_mode_the_vote_of_the_last_leader_suffices() {
     Seen handedOver =
         Seen.replica()
             .noLeader()
@@ -170,48 +170,16 @@ class LeaderRaceTest {
             .sync("node1", Set.of("node2", "node3"), 1)
             .answers("node3", false, 1000);
     decides(handedOver.answers("node2", false, 1000), "leader-race");
-    assertThat(handedOver.silent("node2").decision().actions())
-        .startsWith(new Action.TakeLeaderKey());
-    decides(
+    decides(handedOver.silent("node2"), "leader-race");
+    Seen voter =
         Seen.replica()
             .noLeader()
             .mode(SynchronousMode.QUORUM, false, 1)
             .sync("node2", Set.of("node1", "node3"), 1)
-            .silent("node3")
-            .answers("node2", false, 1000),
-        "leader-race");
-  }
-
-  /** Otherwise the former leader would wait for it, and no other member may lead. */
-  @Test
-  void a_candidate_that_may_not_be_promoted_is_not_waited_for() {
-    Seen handedOver =
-        Seen.replica()
-            .noLeader()
-            .silent("node2")
-            .failoverRequest(Optional.of("node1"), Optional.of("node3"))
-            .answers("node3", false, 1000);
-    Seen synchronous =
-        handedOver.mode(SynchronousMode.ON, false, 1).sync("node1", Set.of("node3"), 0);
-    decides(synchronous, "leader-race");
-    assertThat(synchronous.sync("node1", Set.of(), 0).decision().actions())
+            .silent("node3");
+    assertThat(voter.answers("node2", false, 1000).decision().actions())
         .startsWith(new Action.TakeLeaderKey());
-  }
-
-  /** A leader that refused to hand over to it may have died before it cleared the request. */
-  @Test
-  void a_candidate_on_an_old_timeline_does_not_stand_with_check_timeline() {
-    Seen requested =
-        Seen.replica()
-            .noLeader()
-            .silent("node2")
-            .silent("node3")
-            .failoverRequest(Optional.of("node2"), Optional.of("node1"))
-            .history(new HistoryLine(1, new Lsn(900), "", Optional.empty(), Optional.empty()));
-    assertThat(requested.decision().actions()).startsWith(new Action.TakeLeaderKey());
-    Seen checked = requested.settings(Settings.checkingTimelines());
-    decides(checked, "leader-race");
-    assertThat(checked.decision().reason()).contains("My timeline is behind");
+    decides(voter.answers("node2", false, 1001), "leader-race");
   }
 
   @Test
@@ -296,13 +264,14 @@ class LeaderRaceTest {
             .timeline(2)
             .at(1000)
             .answers("node3", false, 2000);
+    // Its unreplayed WAL may be of the new timeline.
     decides(onTheNew, "leader-race");
-    assertThat(
-            onTheNew
-                .settings(Settings.checkingTimelines(SynchronousMode.QUORUM))
-                .decision()
-                .actions())
-        .startsWith(new Action.TakeLeaderKey());
+    onTheNew
+        .referenceAgent("node3")
+        .published("node3", Map.of("agent", "reference", "receive_lsn", 2000))
+        .peersHaveUnreplayedWal(false)
+        .answers("node3", false, 2000);
+    assertThat(onTheNew.decision().actions()).startsWith(new Action.TakeLeaderKey());
   }
 
   @Test
@@ -320,5 +289,42 @@ class LeaderRaceTest {
         "leader-race");
     assertThat(former.failsafeList(Map.of("node1", "http://node1:8008/")).decision().promotes())
         .isTrue();
+  }
+
+  /** Otherwise the former leader would wait for it, and no other member may lead. */
+  @Test
+  void a_candidate_that_may_not_be_promoted_is_not_waited_for() {
+    Seen handedOver =
+        Seen.replica()
+            .noLeader()
+            .silent("node2")
+            .failoverRequest(Optional.of("node1"), Optional.of("node3"))
+            .answers("node3", false, 1000);
+    Seen synchronous =
+        handedOver.mode(SynchronousMode.ON, false, 1).sync("node1", Set.of("node3"), 0);
+    decides(synchronous, "leader-race");
+    assertThat(
+            synchronous
+                .sync("node1", Set.of(), 0)
+                .answers("node3", false, 999)
+                .decision()
+                .actions())
+        .startsWith(new Action.TakeLeaderKey());
+  }
+
+  /** A leader that refused to hand over to it may have died before it cleared the request. */
+  @Test
+  void a_candidate_on_an_old_timeline_does_not_stand_with_check_timeline() {
+    Seen requested =
+        Seen.replica()
+            .noLeader()
+            .silent("node2")
+            .silent("node3")
+            .failoverRequest(Optional.of("node2"), Optional.of("node1"))
+            .history(new HistoryLine(1, new Lsn(900), "", Optional.empty(), Optional.empty()));
+    assertThat(requested.decision().actions()).startsWith(new Action.TakeLeaderKey());
+    Seen checked = requested.settings(Settings.checkingTimelines());
+    decides(checked, "leader-race");
+    assertThat(checked.decision().reason()).contains("My timeline is behind");
   }
 }

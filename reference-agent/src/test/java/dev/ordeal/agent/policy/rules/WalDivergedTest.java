@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.Settings;
+import dev.ordeal.agent.policy.election.Precedence;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.DynamicSettings.Rewind;
 import dev.ordeal.agent.policy.model.HistoryLine;
@@ -37,10 +38,12 @@ class WalDivergedTest {
   }
 
   @Test
-  void a_diverged_node_stands_only_if_no_reference_agent_on_the_newer_timeline_can() {
+  void a_diverged_node_stands_only_if_no_node_on_the_newer_timeline_can() {
     Seen seen = electionAfterForkAt500().at(5000).answersOn(2, "node3", 1000, Tags.NONE);
-    assertThat(seen.decision().actions()).as("Patroni").startsWith(new Action.TakeLeaderKey());
-    decides(seen.referenceAgent("node3"), "leader-race");
+    decides(seen, "leader-race");
+    assertThat(Precedence.reportedTags(seen.now()).noFailover())
+        .as("Patroni must not wait for its longer WAL")
+        .isTrue();
     assertThat(seen.silent("node3").decision().actions()).startsWith(new Action.TakeLeaderKey());
   }
 

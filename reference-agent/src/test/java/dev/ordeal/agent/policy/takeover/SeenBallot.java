@@ -146,7 +146,9 @@ final class SeenBallot {
             keys.unreadable(),
             keys.bootstrapping(),
             ballot,
-            keys.acquired());
+            keys.acquired(),
+            keys.epoch(),
+            keys.unfenced());
     return new Observation(
         base.now(),
         base.wallClock(),
@@ -175,7 +177,9 @@ final class SeenBallot {
             known.vacancy(),
             known.takeUnanswered(),
             known.synchronous(),
-            memory));
+            memory,
+            known.store(),
+            known.race()));
   }
 
   List<Action> actions() {

@@ -1,5 +1,7 @@
 package dev.ordeal.simulation.agent;
 
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.postgres.control.DataFiles;
 import dev.ordeal.agent.postgres.storage.ControlData;
@@ -96,5 +98,19 @@ record SimulatedDataFiles(
   @Override
   public Optional<Map<String, Object>> kept() {
     return server.data().files().kept();
+  }
+
+  @Override
+  public void saveRecord(ClusterRecord record) {
+    world.sleep(Duration.ofNanos(server.disk().slowerFsyncNanos()));
+    if (isDiskFull()) {
+      throw new PortFailure.Refused("could not save the cluster record: No space left on device");
+    }
+    server.disk().saveRecord(Optional.of(record));
+  }
+
+  @Override
+  public Optional<ClusterRecord> savedRecord() {
+    return server.disk().record();
   }
 }

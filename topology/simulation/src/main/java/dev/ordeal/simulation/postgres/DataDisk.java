@@ -1,10 +1,14 @@
 package dev.ordeal.simulation.postgres;
 
+import dev.ordeal.agent.policy.model.ClusterRecord;
+import java.util.Optional;
+
 /** The disk of a data directory. Emptying the directory does not change it. */
 public final class DataDisk {
   private boolean filled;
   private boolean hasReserve = true;
   private long slowerFsyncNanos;
+  private Optional<ClusterRecord> record = Optional.empty();
 
   /** Fills the disk or frees it. On a freed disk, the agent reserves space again. */
   public void fill(boolean full) {
@@ -33,5 +37,14 @@ public final class DataDisk {
 
   public long slowerFsyncNanos() {
     return slowerFsyncNanos;
+  }
+
+  /** Writes or deletes the agent's file beside the data directory. */
+  public void saveRecord(Optional<ClusterRecord> latest) {
+    record = latest;
+  }
+
+  public Optional<ClusterRecord> record() {
+    return record;
   }
 }

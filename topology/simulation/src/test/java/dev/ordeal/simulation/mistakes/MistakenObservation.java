@@ -87,7 +87,9 @@ final class MistakenObservation {
         store.unreadable(),
         store.bootstrapping(),
         ballot,
-        store.acquired());
+        store.acquired(),
+        store.epoch(),
+        store.unfenced());
   }
 
   private LeaseView lease(Observation original) {
@@ -120,7 +122,9 @@ final class MistakenObservation {
             original.unreadable(),
             original.bootstrapping(),
             original.ballot(),
-            original.acquired())
+            original.acquired(),
+            original.epoch(),
+            original.unfenced())
         : original;
   }
 
@@ -140,7 +144,8 @@ final class MistakenObservation {
                 answer.watchdogFailed(),
                 answer.diskFull(),
                 answer.impaired(),
-                answer.streamed())));
+                answer.unreplayedWal(),
+                answer.record())));
     return answers;
   }
 }
