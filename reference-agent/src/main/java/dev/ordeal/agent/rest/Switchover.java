@@ -67,11 +67,12 @@ final class Switchover {
     requests.wake();
     return request.scheduledAt().isPresent()
         ? RestResponse.text(202, request.action().title() + " scheduled")
-        : awaitResult(request, view.leader().map(key -> key.name()), snapshot);
+        : awaitResult(request, view, snapshot);
   }
 
-  private RestResponse awaitResult(
-      Request request, Optional<String> before, NodeSnapshot snapshot) {
+  private RestResponse awaitResult(Request request, StoreView view, NodeSnapshot snapshot) {
+    Optional<String> before = view.leader().map(key -> key.name());
+    String loss = SwitchoverRules.possibleLoss(request, view, snapshot.settings());
     Duration loopWait = snapshot.settings().timing().loopWait();
     Duration limit = max(loopWait, MINIMUM_WAIT).multipliedBy(2);
     Moment end = world.monotonic().plus(limit);
@@ -79,7 +80,10 @@ final class Switchover {
       world.sleep(POLL_INTERVAL);
       Optional<RestResponse> result = poll(request, before);
       if (result.isPresent()) {
-        return result.get();
+        RestResponse response = result.get();
+        return response.code() == 200
+            ? RestResponse.text(200, response.body().orElse("") + loss)
+            : response;
       }
     }
     withdraw(request);

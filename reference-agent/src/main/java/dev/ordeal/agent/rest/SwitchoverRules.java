@@ -5,6 +5,7 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.SyncState;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -155,6 +156,29 @@ final class SwitchoverRules {
     return view.failover().isEmpty() && leader.equals(before)
         ? Optional.of(RestResponse.text(503, request.action().title + " failed"))
         : Optional.empty();
+  }
+
+  /**
+   * What a successful failover adds to its response if it has overridden synchronous replication.
+   *
+   * @param view when the request began
+   */
+  static String possibleLoss(Request request, StoreView view, DynamicSettings settings) {
+    SyncState sync = view.sync();
+    return request
+        .candidate()
+        .filter(_ -> request.action() == Action.FAILOVER && settings.isSynchronous())
+        .filter(name ->
+            !sync.leader().equals(Optional.of(name))
+                && !(sync.quorum() == 0 && sync.isStandby(name)))
+        .filter(name ->
+            view.leader().isEmpty() || view.member(name).filter(Member::isStreaming).isEmpty())
+        .map(name ->
+            ". Acknowledged commits that had not reached \""
+                + name
+                + "\" are lost; to save them, copy the data directories of the other nodes before"
+                + " they rejoin")
+        .orElse("");
   }
 
   private static Optional<String> text(@Nullable Object value) {

@@ -4,6 +4,7 @@ import static dev.ordeal.agent.rest.Rejections.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.json.Json;
+import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.ManualFailover;
@@ -18,6 +19,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -274,5 +277,27 @@ class SwitchoverRulesTest {
     assertThat(result(Action.SWITCHOVER, "", Optional.of("node1"), PENDING)).isEmpty();
     assertThat(result(Action.SWITCHOVER, "", Optional.empty(), PENDING)).isEmpty();
     assertThat(result(Action.SWITCHOVER, "", Optional.empty(), Optional.empty())).isEmpty();
+  }
+
+  @Test
+  void a_failover_that_overrides_synchronous_replication_names_the_loss() {
+    Seen leaderless =
+        Seen.replica()
+            .noLeader()
+            .mode(SynchronousMode.ON, false, 1)
+            .sync("node2", Set.of("node3"), 0);
+    Function<String, String> to =
+        name ->
+            SwitchoverRules.possibleLoss(
+                new SwitchoverRules.Request(
+                    SwitchoverRules.Action.FAILOVER,
+                    Optional.empty(),
+                    Optional.of(name),
+                    Optional.empty()),
+                leaderless.now().store(),
+                leaderless.now().settings());
+    assertThat(to.apply("node1"))
+        .contains("Acknowledged commits that had not reached \"node1\" are lost");
+    assertThat(to.apply("node3")).isEmpty();
   }
 }

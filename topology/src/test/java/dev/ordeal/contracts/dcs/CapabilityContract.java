@@ -210,4 +210,20 @@ public interface CapabilityContract extends StoreFixture {
         .isInstanceOf(UnsupportedOperationException.class);
     assertThat(dcs.read().leader()).isEqualTo(before.leader());
   }
+
+  @Test
+  default void a_late_renewal_is_recorded_in_every_store() {
+    at(place -> {
+      Dcs dcs = place.dcs();
+      LeaseId lease = dcs.grantLease(LONG_LEASE).id();
+      dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE);
+      long before = dcs.read().renewal().map(RecordedRenewal::revision).orElse(0L);
+      assertThat(dcs.recordRenewal(lease, true)).isTrue();
+      RecordedRenewal late = place.another().read().renewal().orElseThrow();
+      assertThat(late.lease()).isEqualTo(lease);
+      assertThat(late.revision()).isGreaterThan(before);
+      dcs.releaseLeaderKey("node1");
+      assertThat(dcs.recordRenewal(lease, true)).isFalse();
+    });
+  }
 }

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.policy.model.Epoch;
+import dev.ordeal.agent.policy.model.LeaderKey;
+import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.policy.model.UnfencedLeader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -150,6 +154,40 @@ public interface KeysContract extends StoreFixture {
         place.another().writeConfiguration(Map.of("ttl", i));
         assertThat(place.dcs().read().configuration().value()).contains(Map.of("ttl", i));
       }
+    });
+  }
+
+  @Test
+  default void an_epoch_begins_once_and_only_for_the_leader() {
+    at(place -> {
+      Dcs dcs = place.dcs();
+      dcs.takeLeaderKey("node1", dcs.grantLease(LONG_LEASE).id(), TimelineClaim.NONE);
+      assertThat(dcs.read().epoch()).isEqualTo(Epoch.FIRST);
+      assertThat(dcs.beginEpoch(new Epoch(3, 0), "node2")).isFalse();
+      assertThat(dcs.beginEpoch(new Epoch(3, 0), "node1")).isTrue();
+      assertThat(dcs.beginEpoch(new Epoch(1, 0), "node1")).isFalse();
+      assertThat(dcs.read().epoch().number()).isEqualTo(3);
+    });
+  }
+
+  @Test
+  default void
+      the_mark_of_an_unfenced_leader_goes_with_its_key_or_if_the_configuration_is_unchanged() {
+    at(place -> {
+      Dcs dcs = place.dcs();
+      LeaseId lease = dcs.grantLease(LONG_LEASE).id();
+      dcs.takeLeaderKey("node1", lease, TimelineClaim.NONE);
+      LeaderKey held = dcs.read().leader().orElseThrow();
+      assertThat(dcs.markUnfenced(held)).isTrue();
+      StoreView marked = dcs.read();
+      assertThat(marked.unfenced().map(UnfencedLeader::lease)).contains(lease);
+      dcs.writeConfiguration(Map.of("pause", true));
+      assertThat(dcs.clearUnfenced(marked)).isFalse();
+      assertThat(dcs.clearUnfenced(dcs.read())).isTrue();
+      assertThat(dcs.markUnfenced(held)).isTrue();
+      dcs.releaseLeaderKey("node1");
+      assertThat(dcs.read().unfenced()).isEmpty();
+      assertThat(dcs.markUnfenced(held)).isFalse();
     });
   }
 }

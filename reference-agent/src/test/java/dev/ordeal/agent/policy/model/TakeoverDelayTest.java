@@ -325,4 +325,21 @@ final class TakeoverDelayTest {
     AgentMemory after = MemoryUpdate.after(leaseEnded(known).storeUnreachable().now());
     assertThat(after.vacancy()).isPresent().isEqualTo(known.vacancy());
   }
+
+  /** The renewal arrived after the last query, and the store ended the lease before the next. */
+  @Test
+  void a_late_renewal_is_not_mistaken_for_an_expiry_on_time() {
+    Seen expired = leaseEnded(whenLed(SECOND, Duration.ZERO));
+    takesTheKey(expired);
+    waits(
+        expired.renewal(new RecordedRenewal(LeaseId.of(8), 20, Seen.NOW.plus(TIME_TO_LIVE))),
+        "node2");
+  }
+
+  /** The leader records only renewals that come later than that. */
+  @Test
+  void an_expiry_counts_as_on_time_only_if_half_of_the_lease_was_seen_to_have_passed() {
+    takesTheKey(leaseEnded(whenLed(Duration.ofSeconds(16), Duration.ofSeconds(14))));
+    waits(leaseEnded(whenLed(Duration.ofSeconds(16), Duration.ofSeconds(15))), "node2");
+  }
 }
