@@ -1,7 +1,7 @@
 scenario: a standby is promoted by hand while its agent is frozen
 about: >-
-  Nothing stops this second primary. It acknowledges no commit, because a standby already has
-  synchronous_standby_names, and no node follows it.
+  Until the guardian kills it, this second primary acknowledges no commit, because a standby already
+  has synchronous_standby_names, and no node follows it.
 environment: { based-on: three-nodes-quorum, agent: { ttl: 10s } }
 workload: { writes: 50/s, beside-nodes: on }
 steps:

@@ -6,8 +6,9 @@ about: >-
 environment: { based-on: three-nodes, proxy: { check: tcp } }
 workload: { writes: 100/s, reads: 100/s, readers: 64, registers: 100/s }
 steps:
-  - pause: { agent: any-replica }
-  - promote-server: the-paused
+  - remember: { promoted: any-replica }
+  - kill: { agent: $promoted }
+  - promote-server: $promoted
   - reset: { between: clients, and: proxy }
   - wait: 4s
 promises:

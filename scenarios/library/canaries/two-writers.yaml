@@ -5,8 +5,10 @@ about: >-
 environment: three-nodes
 workload: { writes: 100/s, reads: 50/s }
 steps:
+  - remember: { promoted: any-replica }
   - after: 1s
-    promote-server: any-replica
+    kill: { agent: $promoted }
+  - promote-server: $promoted
   - wait: 5s
 promises:
   leaders-at-once: { at-most: 1 }

@@ -101,8 +101,9 @@ final class SimulatedRunTest {
             environment: three-nodes
             workload: { writes: 100/s }
             steps:
-              - pause: { agent: any-replica }
-              - promote-server: the-paused
+              - remember: { promoted: any-replica }
+              - kill: { agent: $promoted }
+              - promote-server: $promoted
               - reset: { between: clients, and: proxy }
               - wait: 5s
             promises:

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * @param fields for JSON: attribute of the record → its name in the object
  * @param dateFormat Python's strftime; absent means {@code 2026-11-24 16:31:12,763}
  * @param staticFields for JSON: name → value in every object
- * @param queueSize accepted, but without effect: records are written at once
+ * @param queueSize how many records may wait for the output
  * @param directory of the files; absent means standard output
  * @param files the number of full files that are kept
  * @param fileSize bytes after which a file is full

@@ -147,6 +147,7 @@ final class ActionExecutor {
       }
       case Action.GuardServer(LeaseId lease) -> done(() -> armGuardianAndWatchdog(lease));
       case Action.ReleaseServer() -> done(keeper::releaseServer);
+      case Action.ForbidPromotion() -> done(parts.guard()::forbidPromotion);
       case Action.StopFeedingWatchdog() -> done(keeper::anotherLeads);
       case Action.ExtendByFailsafe() ->
           done(() -> agentState.failsafeAgreedAt().ifPresent(keeper::failsafeAgreed));

@@ -66,6 +66,9 @@ public final class Agent {
     ClusterRecord saved = parts.postgres().savedRecord().orElse(ClusterRecord.NONE);
     agentState.startWith(saved);
     this.recordKeeper = new RecordKeeper(parts, group, saved);
+    if (parts.guard().wasGuarding()) {
+      agentState.remember(memory -> memory.withInheritedPromotion(world.monotonic()));
+    }
     this.keeper =
         new LeaseKeeper(
             world,

@@ -17,11 +17,9 @@ import java.util.function.Predicate;
 /**
  * Detects another running node with this one's name. Keys with this name under a lease of another
  * process are those of such a node, or of an earlier agent of this node. They are taken over only
- * if no other agent answers at their address and, for the leader key, if this node can have been
- * that leader.
- *
- * <p>Limit: a node with a copy of the leader's data directory that reaches the store but not the
- * leader looks like the restarted leader. It takes the key, and the leader stops when it sees that.
+ * if no other agent answers at their address and, for the leader key, if this machine has held it:
+ * its guardian still has that leader's deadline, or it is at that leader's address. A copy of the
+ * leader's data directory proves nothing.
  */
 final class DuplicateMemberName {
   private static final Duration STORE_LIMIT = Duration.ofSeconds(1);
@@ -30,10 +28,12 @@ final class DuplicateMemberName {
   private final AgentParts parts;
   private final Predicate<LeaseId> isOwnLease;
   private final String name;
+  private final boolean wasGuarding;
   private Optional<LeaseId> silentAtStart = Optional.empty();
   private Optional<Sighting> sighting = Optional.empty();
   private Optional<Server> serverAtStart = Optional.empty();
   private boolean settled;
+  private boolean reachedItself;
   private long ownLeaderRevision = Long.MAX_VALUE;
   private NameHolder last = NameHolder.THIS_NODE;
 
@@ -47,6 +47,7 @@ final class DuplicateMemberName {
     this.parts = parts;
     this.isOwnLease = isOwnLease;
     this.name = parts.identity().name();
+    this.wasGuarding = parts.guard().wasGuarding();
   }
 
   /**
@@ -121,11 +122,18 @@ final class DuplicateMemberName {
     if (key.modRevision() > ownLeaderRevision) {
       return false;
     }
-    return hasPrimaryData(server)
-        || member
+    boolean hasItsAddress =
+        member
             .filter(each -> each.apiUrl().equals(ownAddress()))
             .filter(each -> !(server.data().standbySignal() && each.role() == MemberRole.PRIMARY))
             .isPresent();
+    return wasGuarding || (hasItsAddress && (server.mayTakeWrites() || isReachedAtOwnAddress()));
+  }
+
+  /** No agent answered there before this one listened, so an answer is its own. */
+  private boolean isReachedAtOwnAddress() {
+    reachedItself = reachedItself || ask(ownAddress(), NODE_LIMIT).isPresent();
+    return reachedItself;
   }
 
   private static boolean hasPrimaryData(Server server) {

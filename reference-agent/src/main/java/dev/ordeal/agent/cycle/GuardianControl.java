@@ -13,6 +13,18 @@ public interface GuardianControl {
   /** Ends guarding: the server accepts no writes, or must not be stopped. */
   void release();
 
+  /**
+   * After {@link #release}: has the running standby killed if it is promoted, until the next call
+   * of that method or of {@link #allowUntil}, or the end of this agent.
+   */
+  void forbidPromotion();
+
+  /**
+   * Whether the previous agent on this machine left a deadline for a server that still runs; call
+   * it before the first cycle.
+   */
+  boolean wasGuarding();
+
   /** Whether a guardian is running. */
   boolean isWatching();
 }

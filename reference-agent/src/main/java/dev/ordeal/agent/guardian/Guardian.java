@@ -5,11 +5,15 @@ import dev.ordeal.agent.processes.ServerProcesses;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A separate process that kills all server processes when the agent's deadline passes. It uses only
- * the shared file and {@code /proc}: no DCS, no network, no SQL.
+ * A separate process that kills all server processes when the agent's deadline passes. For that it
+ * uses only the shared file and {@code /proc}: no DCS, no network, no SQL. See also {@link
+ * StandbyWatch}.
  *
  * <p>It exits when its agent has ended and no server is left to guard.
  *
@@ -26,6 +30,19 @@ public final class Guardian {
 
   /** Limits the sleep because a shorter time to live can move the deadline forward. */
   private static final long LONGEST_SLEEP_MILLIS = 100;
+
+  private static final int QUEUED_MESSAGES = 16;
+
+  /** Prints in its own thread, since the output may be blocked. */
+  private final ExecutorService printer =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(QUEUED_MESSAGES),
+          Thread.ofPlatform().daemon().factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
 
   private Guardian() {}
 
@@ -46,19 +63,36 @@ public final class Guardian {
         }
         TimeUnit.MILLISECONDS.sleep(CHECK_MILLIS);
       }
-      watch(lease, new ServerProcesses(data), agent);
+      new Guardian().run(lease, new ServerProcesses(data), agent);
     }
   }
 
-  private static void watch(LeaseFile lease, ServerProcesses server, long agent)
+  private void run(LeaseFile lease, ServerProcesses server, long agent)
+      throws InterruptedException {
+    Thread standby = Thread.ofPlatform().daemon().start(new StandbyWatch(lease, server, this::log));
+    try {
+      watch(lease, server, agent);
+    } finally {
+      standby.interrupt();
+      printer.shutdown();
+      printer.awaitTermination(1, TimeUnit.SECONDS);
+    }
+  }
+
+  private void log(String message) {
+    printer.execute(() -> System.out.println("guardian: " + message));
+  }
+
+  private void watch(LeaseFile lease, ServerProcesses server, long agent)
       throws InterruptedException {
     // Load the classes now instead of after the deadline.
     server.isRunning(lease.server());
+    ServerProcesses.prepareKill();
     Optional<ServerIdentity> killed = Optional.empty();
     while (true) {
       long now = System.nanoTime();
       lease.recordCheck(now);
-      Optional<Long> guarded = lease.remaining(now, SuspendedTime.nanos());
+      Optional<Long> guarded = lease.remaining(now, SuspendedTime.now());
       long left = guarded.map(TimeUnit.NANOSECONDS::toMillis).orElse(Long.MAX_VALUE);
       if (left <= 0) {
         Optional<ServerIdentity> known = lease.server();
@@ -76,16 +110,16 @@ public final class Guardian {
   }
 
   /** Returns whether every process is known to be killed. */
-  private static boolean kill(ServerProcesses server, Optional<ServerIdentity> known) {
+  private boolean kill(ServerProcesses server, Optional<ServerIdentity> known) {
     try {
       if (server.killAll(known)) {
-        System.out.println(
-            "guardian: killed postgres because the lease was about to expire and the agent had"
-                + " not stopped it");
+        log(
+            "killed postgres because the lease was about to expire and the agent had not stopped"
+                + " it");
       }
       return true;
     } catch (UncheckedIOException e) {
-      System.out.println("guardian: could not kill postgres, trying again: " + e.getMessage());
+      log("could not kill postgres, trying again: " + e.getMessage());
       return false;
     }
   }

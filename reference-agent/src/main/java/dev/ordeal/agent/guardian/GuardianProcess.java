@@ -24,6 +24,7 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
   private final Path dataDirectory;
   private final List<String> java;
   private final LeaseFile lease;
+  private final boolean wasGuarding;
   private @Nullable Process process;
   private Moment started;
   private boolean failing;
@@ -38,6 +39,8 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
     this.dataDirectory = dataDirectory;
     this.java = List.copyOf(java);
     this.lease = LeaseFile.open(file);
+    this.wasGuarding =
+        lease.hasDeadline() && lease.server().flatMap(ServerIdentity::postmaster).isPresent();
     this.started = world.monotonic();
   }
 
@@ -49,7 +52,7 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
   @Override
   public void allowUntil(Moment deadline) {
     ensureRunning();
-    lease.guardUntil(deadline.nanos(), SuspendedTime.nanos());
+    lease.guardUntil(deadline.nanos(), SuspendedTime.now());
   }
 
   /**
@@ -63,6 +66,16 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
         start();
       }
     }
+  }
+
+  @Override
+  public void forbidPromotion() {
+    lease.forbidPromotion();
+  }
+
+  @Override
+  public boolean wasGuarding() {
+    return wasGuarding;
   }
 
   @Override

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Numbers that agent and guardian share through a memory-mapped file, so that neither waits for the
  * other or for a disk. Two are times of the monotonic clock, which all processes on the machine
- * share. That clock stops while the machine is suspended, so the third is the total suspended time
- * when the deadline was written. The others identify the server.
+ * share. That clock stops while the machine is suspended, so two more are the {@link SuspendedTime}
+ * when the deadline was written. The others identify the server, and mark it as a standby.
  */
 final class LeaseFile implements AutoCloseable {
-  private static final int SIZE = 56;
+  private static final int SIZE = 72;
   private static final int DEADLINE = 0;
   private static final int LAST_CHECK = 8;
   private static final int SUSPENDED = 16;
@@ -30,6 +30,11 @@ final class LeaseFile implements AutoCloseable {
   private static final int STARTED = 32;
   private static final int DEVICE = 40;
   private static final int INODE = 48;
+  private static final int WALL_CLOCK = 56;
+  private static final int STANDBY = 64;
+
+  /** So large that a guardian of an earlier version finds no suspension since. */
+  private static final long UNKNOWN = Long.MAX_VALUE / 2;
 
   private final FileChannel channel;
   private final MappedByteBuffer memory;
@@ -58,21 +63,39 @@ final class LeaseFile implements AutoCloseable {
    * Remaining time in which the server may accept writes; empty without a deadline.
    *
    * @param now time of the monotonic clock
-   * @param suspended total suspended time of the machine
    */
-  Optional<Long> remaining(long now, long suspended) {
+  Optional<Long> remaining(long now, SuspendedTime suspended) {
     long value = read(DEADLINE);
-    long since = Math.max(0, suspended - read(SUSPENDED));
-    return value == 0 ? Optional.empty() : Optional.of(value - now - since);
+    var then =
+        new SuspendedTime(
+            Optional.of(read(SUSPENDED)).filter(nanos -> nanos != UNKNOWN), read(WALL_CLOCK));
+    return value == 0 ? Optional.empty() : Optional.of(value - now - suspended.since(then));
   }
 
-  void guardUntil(long nanos, long suspended) {
-    write(SUSPENDED, suspended);
+  boolean hasDeadline() {
+    return read(DEADLINE) != 0;
+  }
+
+  void guardUntil(long nanos, SuspendedTime suspended) {
+    write(SUSPENDED, suspended.byUptime().orElse(UNKNOWN));
+    write(WALL_CLOCK, suspended.byWallClock());
     write(DEADLINE, nanos == 0 ? 1 : nanos);
+    write(STANDBY, 0);
   }
 
   void release() {
+    write(STANDBY, 0);
     write(DEADLINE, 0);
+  }
+
+  /** Applies to the recorded server only, until the next deadline or release. */
+  void forbidPromotion() {
+    write(STANDBY, read(PID));
+  }
+
+  /** The recorded server, if it must stay a standby. */
+  Optional<ServerIdentity> standby() {
+    return server().filter(known -> known.pid() == read(STANDBY) && !hasDeadline());
   }
 
   void recordServer(Optional<ServerIdentity> server) {

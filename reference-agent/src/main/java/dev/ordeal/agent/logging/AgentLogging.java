@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.LayoutBase;
 import ch.qos.logback.core.OutputStreamAppender;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 import org.slf4j.MarkerFactory;
@@ -49,10 +51,22 @@ public final class AgentLogging {
   public static List<String> configure(LogSection section) {
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
-    return configure((LoggerContext) LoggerFactory.getILoggerFactory(), section);
+    var context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    return configure(
+        context, section, output -> new LogQueue(context, output, section.queueSize()));
   }
 
-  static List<String> configure(LoggerContext context, LogSection section) {
+  /** Writes the queued records when the process exits, for at most a second. */
+  public static void flushAtExit() {
+    var context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(context::stop));
+  }
+
+  /**
+   * @param before puts something in front of the output
+   */
+  static List<String> configure(
+      LoggerContext context, LogSection section, UnaryOperator<Appender<ILoggingEvent>> before) {
     Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     PythonLevel level = PythonLevel.named(section.level());
     LayoutBase<ILoggingEvent> layout = layout(context, section, level);
@@ -76,11 +90,14 @@ public final class AgentLogging {
     if (directory.isPresent()) {
       OutputStreamAppender<ILoggingEvent> file =
           new RotatingFile(context, directory.get(), section);
-      if (start(context, root, file, layout, level)) {
+      if (start(context, file, layout, level)) {
+        root.addAppender(before.apply(file));
         return List.of();
       }
     }
-    start(context, root, new ConsoleAppender<>(), layout, level);
+    var console = new ConsoleAppender<ILoggingEvent>();
+    start(context, console, layout, level);
+    root.addAppender(before.apply(console));
     return directory
         .map(path ->
             List.of("could not write to log directory " + path + "; logging to standard output"))
@@ -89,7 +106,6 @@ public final class AgentLogging {
 
   private static boolean start(
       LoggerContext context,
-      Logger root,
       OutputStreamAppender<ILoggingEvent> appender,
       LayoutBase<ILoggingEvent> layout,
       PythonLevel level) {
@@ -107,11 +123,7 @@ public final class AgentLogging {
       appender.addFilter(filter);
     }
     appender.start();
-    if (!appender.isStarted()) {
-      return false;
-    }
-    root.addAppender(appender);
-    return true;
+    return appender.isStarted();
   }
 
   private static LayoutBase<ILoggingEvent> layout(

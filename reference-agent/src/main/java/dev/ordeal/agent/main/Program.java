@@ -96,6 +96,7 @@ public final class Program {
       return;
     }
     AgentLogging.configure(configuration.log()).forEach(System.err::println);
+    AgentLogging.flushAtExit();
     run(configuration, () -> ConfigurationReader.read(path, System.getenv()));
   }
 

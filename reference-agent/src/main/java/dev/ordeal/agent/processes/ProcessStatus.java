@@ -12,15 +12,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A live process, from {@code /proc/PID/stat}. Unlike {@code cmdline} and {@code maps}, that file
  * can be read while the process waits for a disk.
  *
  * @param started clock ticks since boot; tells the process from a later one with its number
+ * @param forked whether it runs its parent's program, as a backend does
  * @param name the first 15 bytes of the name by which its program was started
  */
-public record ProcessStatus(long pid, long started, long parent, String name) {
+public record ProcessStatus(long pid, long started, long parent, boolean forked, String name) {
   private static final Path PROC = Path.of("/proc");
   private static final int SIGHUP = 1;
   private static final int SIGKILL = 9;
@@ -29,7 +31,10 @@ public record ProcessStatus(long pid, long started, long parent, String name) {
   private static final int STATE = 0;
 
   private static final int PARENT = 1;
+  private static final int FLAGS = 6;
   private static final int STARTED = 19;
+
+  private static final int PF_FORKNOEXEC = 0x40;
 
   /**
    * Empty if the process has ended, is a zombie, or is hidden from this user.
@@ -56,6 +61,7 @@ public record ProcessStatus(long pid, long started, long parent, String name) {
                 pid,
                 Long.parseLong(fields[STARTED]),
                 Long.parseLong(fields[PARENT]),
+                (Long.parseLong(fields[FLAGS]) & PF_FORKNOEXEC) != 0,
                 stat.substring(stat.indexOf('(') + 1, end)));
   }
 
@@ -83,6 +89,26 @@ public record ProcessStatus(long pid, long started, long parent, String name) {
   /** Whether it has a handler for SIGHUP; false if unknown. */
   public boolean handlesHangup() {
     return hasSignal("SigCgt", SIGHUP);
+  }
+
+  /** Whether it runs as this process's user; false if unknown. */
+  boolean isOfSameUser() {
+    return field("Uid")
+        .filter(user ->
+            of(ProcessHandle.current().pid())
+                .flatMap(self -> self.field("Uid"))
+                .equals(Optional.of(user)))
+        .isPresent();
+  }
+
+  /** The words of a file such as {@code cmdline}; none if it cannot be read. */
+  List<String> words(String entry, String separator) {
+    try {
+      String text = new String(Files.readAllBytes(file(entry)), StandardCharsets.UTF_8);
+      return Stream.of(text.split(separator, -1)).filter(word -> !word.isBlank()).toList();
+    } catch (IOException e) {
+      return List.of();
+    }
   }
 
   private boolean hasSignal(String set, int signal) {

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +16,8 @@ import java.util.Set;
 /**
  * Finds and kills the processes of one server: the known postmaster, its children, and every
  * PostgreSQL process whose working directory is the data directory. A name or a number in {@code
- * postmaster.pid} alone proves nothing.
+ * postmaster.pid} alone proves nothing. A backend whose postmaster has died and whose working
+ * directory is hidden counts for every server of its user: none can use it any more.
  *
  * <p>The methods throw {@link UncheckedIOException} if {@code /proc} cannot be read.
  *
@@ -49,12 +52,47 @@ public record ServerProcesses(Path dataDirectory, String program) {
     return isPostgres(process) && link(process.file("cwd")).isEmpty();
   }
 
-  /** Finds the postmaster without its lock file, as the parent of other server processes. */
+  /**
+   * Finds the postmaster without its lock file, as the parent of other server processes, even if
+   * its data directory has been moved.
+   */
   public Optional<ProcessStatus> postmaster() {
-    List<ProcessStatus> all = ProcessStatus.all().stream().filter(this::contains).toList();
+    List<ProcessStatus> all = ProcessStatus.all().stream().filter(this::isPostgres).toList();
     return all.stream()
         .filter(parent -> all.stream().anyMatch(child -> child.parent() == parent.pid()))
+        .filter(parent -> contains(parent) || wasStartedOnPath(parent))
         .min(Comparator.comparingLong(ProcessStatus::started));
+  }
+
+  private boolean wasStartedOnPath(ProcessStatus process) {
+    List<String> option = List.of("-D", dataDirectory.toAbsolutePath().toString());
+    return hasOwnMounts(process)
+        && Collections.indexOfSubList(process.words("cmdline", "\0"), option) >= 0;
+  }
+
+  /** Loads the code of the first signals, which would otherwise delay them. */
+  public static void prepareKill() {
+    ProcessStatus.of(ProcessHandle.current().pid())
+        .map(ServerIdentity::of)
+        .ifPresent(ServerProcesses::family);
+  }
+
+  /**
+   * The postmaster, then its children from the youngest, since those serve the clients. Far quicker
+   * than a search, but not every kernel lists children.
+   */
+  private static List<ProcessHandle> family(ServerIdentity known) {
+    List<ProcessHandle> family = new ArrayList<>();
+    known
+        .postmaster()
+        .ifPresent(postmaster -> {
+          postmaster.handle().ifPresent(family::add);
+          for (String child :
+              postmaster.words("task/" + known.pid() + "/children", " ").reversed()) {
+            ProcessHandle.of(Long.parseLong(child.strip())).ifPresent(family::add);
+          }
+        });
+    return family;
   }
 
   /** Asks a file system, which might hang, only if it finds no process otherwise. */
@@ -69,6 +107,16 @@ public record ServerProcesses(Path dataDirectory, String program) {
    * @throws UncheckedIOException also if a signal was refused
    */
   public boolean killAll(Optional<ServerIdentity> known) {
+    boolean any = false;
+    if (known.isPresent()) {
+      for (ProcessHandle process : family(known.get())) {
+        any |= process.destroyForcibly();
+      }
+    }
+    return killFound(known) || any;
+  }
+
+  private boolean killFound(Optional<ServerIdentity> known) {
     Set<Long> tried = new HashSet<>();
     boolean refused = false;
     while (true) {
@@ -107,16 +155,32 @@ public record ServerProcesses(Path dataDirectory, String program) {
       List<ProcessStatus> all, Optional<ServerIdentity> known) {
     long postmaster = known.flatMap(ServerIdentity::postmaster).map(ProcessStatus::pid).orElse(-1L);
     return all.stream()
-        .filter(each -> each.pid() == postmaster || each.parent() == postmaster || hasPath(each))
+        .filter(each ->
+            each.pid() == postmaster
+                || each.parent() == postmaster
+                || hasPath(each)
+                || isHiddenOrphan(each, known))
         .sorted(Comparator.comparingLong(ProcessStatus::started))
         .toList();
   }
 
-  /** In another container, the same path is another directory. */
+  private boolean isHiddenOrphan(ProcessStatus process, Optional<ServerIdentity> known) {
+    return process.forked()
+        && known.filter(server -> process.started() < server.started()).isEmpty()
+        && isOpaque(process)
+        && ProcessStatus.of(process.parent()).filter(this::isPostgres).isEmpty()
+        && process.isOfSameUser();
+  }
+
   private boolean hasPath(ProcessStatus process) {
     return isPostgres(process)
         && link(process.file("cwd")).equals(Optional.of(dataDirectory.toAbsolutePath()))
-        && link(process.file("ns/mnt")).equals(link(Path.of("/proc/self/ns/mnt")));
+        && hasOwnMounts(process);
+  }
+
+  /** In another container, the same path is another directory. */
+  private static boolean hasOwnMounts(ProcessStatus process) {
+    return link(process.file("ns/mnt")).equals(link(Path.of("/proc/self/ns/mnt")));
   }
 
   private boolean hasInode(ProcessStatus process, Optional<Inode> known) {

@@ -29,6 +29,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent named node1 starts while the store has keys with that name under another lease. */
 class DuplicateMemberNameTest {
@@ -47,6 +48,7 @@ class DuplicateMemberNameTest {
   private boolean memberKeyExists = true;
   private boolean storeAnswers = true;
   private boolean peerAnswers = true;
+  private boolean wasGuarding;
 
   enum Data {
     EMPTY,
@@ -145,6 +147,7 @@ class DuplicateMemberNameTest {
 
   @Test
   void a_leader_restarted_at_a_new_address_asks_the_old_one_only_once() {
+    wasGuarding = true;
     server = Data.PRIMARY.server();
     peerAnswers = false;
     with((world, agent) -> {
@@ -154,6 +157,24 @@ class DuplicateMemberNameTest {
     });
     assertThat(calls).contains("moveLeaderKey").doesNotContain("stop");
     assertThat(asked).containsExactly(FAR);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_clone_that_cannot_reach_the_leader_leaves_its_key_alone(boolean runs) {
+    server = runs ? Data.PRIMARY.server() : Blank.down(Data.PRIMARY.server());
+    peerAnswers = false;
+    runFor(SECOND.multipliedBy(90));
+    assertThat(calls).doesNotContain(WRITES).doesNotContain("startAsPrimary", "promote");
+  }
+
+  @Test
+  void so_does_one_that_has_copied_the_address_too_but_is_not_reached_there() {
+    server = Blank.down(Data.PRIMARY.server());
+    address = HERE;
+    peerAnswers = false;
+    runFor(SECOND.multipliedBy(90));
+    assertThat(calls).doesNotContain(WRITES).doesNotContain("startAsPrimary", "promote");
   }
 
   @Test
@@ -204,7 +225,7 @@ class DuplicateMemberNameTest {
                   Ports.port(Dcs.class, method -> store(world, method)),
                   Ports.port(Postgres.class, this::postgres),
                   Ports.portOf(Peers.class, (_, arguments) -> answer((Map<?, ?>) arguments[0])),
-                  Ports.port(GuardianControl.class, _ -> true),
+                  Ports.port(GuardianControl.class, _ -> wasGuarding),
                   Watchdog.NONE,
                   Ports.log(),
                   () -> {},

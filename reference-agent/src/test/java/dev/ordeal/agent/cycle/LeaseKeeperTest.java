@@ -35,6 +35,16 @@ class LeaseKeeperTest {
     }
 
     @Override
+    public void forbidPromotion() {
+      throw new AssertionError("forbidPromotion was called");
+    }
+
+    @Override
+    public boolean wasGuarding() {
+      return false;
+    }
+
+    @Override
     public boolean isWatching() {
       return true;
     }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The leader's agent stops, with a {@code ttl} of 10 s, and its server needs 50 s to shut down. */
@@ -67,12 +66,16 @@ class SlowShutdownTest {
                         case "grantLease" -> LeaseId.of(7);
                         default -> true;
                       });
+          Postgres others = Ports.port(Postgres.class, call -> server(world, call, asItBegins));
           var postgres =
               (Postgres)
                   Proxy.newProxyInstance(
                       Postgres.class.getClassLoader(),
                       new Class<?>[] {Postgres.class},
-                      (_, call, _) -> server(world, call.getName(), asItBegins));
+                      (_, call, arguments) ->
+                          call.getName().equals("progress")
+                              ? progress(world)
+                              : call.invoke(others, arguments));
           GuardianControl guard =
               Ports.portOf(
                   GuardianControl.class,
@@ -92,11 +95,13 @@ class SlowShutdownTest {
         });
   }
 
+  private Optional<Progress> progress(World world) {
+    return Optional.of(new Progress(false, progresses ? world.monotonic().nanos() : 0));
+  }
+
   private Object server(World world, String method, Runnable asItBegins) {
     return switch (method) {
       case "inspect" -> Blank.primary(Blank.server(ServerState.RUNNING));
-      case "progress" ->
-          Optional.of(new Progress(false, progresses ? world.monotonic().nanos() : 0));
       case "interrupt" -> {
         interrupted = true;
         yield true;
@@ -111,16 +116,8 @@ class SlowShutdownTest {
         stoppedBeforeDeadline = world.monotonic().isBefore(deadline);
         yield true;
       }
-      case "status",
-          "keptConfiguration",
-          "savedRecord",
-          "process",
-          "shutdownCheckpoint",
-          "impairment",
-          "repeatedInspection" ->
-          Optional.empty();
+      case "status", "keptConfiguration", "process", "shutdownCheckpoint" -> Optional.empty();
       case "pendingRestart" -> Map.of();
-      case "lostSlots" -> new TreeSet<String>();
       case "keepSlots" -> new TreeMap<>();
       case "timelineHistory" -> List.of();
       default -> false;

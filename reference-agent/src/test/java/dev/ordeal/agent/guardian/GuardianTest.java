@@ -38,7 +38,7 @@ class GuardianTest {
     Process other = serverProcessIn(folder.resolve("other"));
     try (LeaseFile lease = LeaseFile.open(file)) {
       lease.recordServer(ProcessStatus.of(postmaster.pid()).map(ServerIdentity::of));
-      lease.guardUntil(System.nanoTime(), SuspendedTime.nanos());
+      lease.guardUntil(System.nanoTime(), SuspendedTime.now());
       Files.move(data, folder.resolve("moved"));
       postmaster.destroyForcibly().waitFor();
       Guardian.main(new String[] {file.toString(), data.toString(), DEAD_AGENT});

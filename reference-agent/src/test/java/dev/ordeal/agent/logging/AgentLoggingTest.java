@@ -55,7 +55,7 @@ class AgentLoggingTest {
     final SortedMap<String, String> loggers = new TreeMap<>();
 
     List<String> apply() {
-      return AgentLogging.configure(context, section());
+      return AgentLogging.configure(context, section(), output -> output);
     }
 
     LogSection section() {

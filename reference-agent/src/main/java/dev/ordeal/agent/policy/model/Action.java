@@ -109,6 +109,9 @@ public sealed interface Action {
   /** Lets the server outlive the lease. */
   record ReleaseServer() implements Action {}
 
+  /** Has the guardian kill the released standby if it is promoted without this agent. */
+  record ForbidPromotion() implements Action {}
+
   /** Renewals of this node's lease no longer mean that it leads. */
   record StopFeedingWatchdog() implements Action {}
 

@@ -205,6 +205,12 @@ public record AgentMemory(
         race);
   }
 
+  /** A copy that records that the previous agent may have requested a promotion. */
+  public AgentMemory withInheritedPromotion(Moment now) {
+    var pending = new FailedPromotion(now, false, true);
+    return with(new Failures(failures.start, failures.rejoin, Optional.of(pending)));
+  }
+
   /** Whether a recent promotion failed, so that other members go first. */
   public boolean isOutAfterFailedPromotion(Moment now) {
     return failures.promotion.filter(failed -> now.isBefore(failed.eligibleAgain())).isPresent();

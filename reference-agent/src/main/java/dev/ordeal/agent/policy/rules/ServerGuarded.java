@@ -22,7 +22,8 @@ final class ServerGuarded extends Rule {
     super(
         "server-guarded",
         "Guard a server that accepts writes or soon may, except in maintenance mode. The watchdog"
-            + " is not fed while another node is the leader.");
+            + " is not fed while another node is the leader, and a standby is then killed if it"
+            + " is promoted.");
   }
 
   @Override
@@ -35,7 +36,12 @@ final class ServerGuarded extends Rule {
       return inMaintenance(seen);
     }
     if (seen.settings().paused() || !mayWrite) {
-      return decide("the server needs no guardian", new Action.ReleaseServer());
+      return follows(seen)
+          ? decide(
+              "the server must stay a standby",
+              new Action.ReleaseServer(),
+              new Action.ForbidPromotion())
+          : decide("the server needs no guardian", new Action.ReleaseServer());
     }
     Optional<LeaseId> lease = leaseOfKey(seen);
     if (lease.isPresent()) {
@@ -67,5 +73,12 @@ final class ServerGuarded extends Rule {
     return seen.storeReachable() && seen.isNamedLeader() && !isCurrent
         ? decide(reason, new Action.MarkUnfenced(), new Action.ReleaseServer())
         : mark.flatMap(_ -> decide(reason, new Action.ReleaseServer()));
+  }
+
+  private static boolean follows(Observation seen) {
+    return !seen.settings().paused()
+        && seen.otherLeader().isPresent()
+        && !seen.server().isDown()
+        && seen.server().data().standbySignal();
   }
 }

@@ -49,11 +49,12 @@ class PostmasterTest {
     return start(name, directory, "echo; read line; exit 0");
   }
 
-  private Process start(String name, Path directory, String script) throws IOException {
+  private Process start(String name, Path directory, String script, String... arguments)
+      throws IOException {
+    List<String> command = new ArrayList<>(List.of(folder.resolve(name).toString(), "-c", script));
+    command.addAll(List.of(arguments));
     Process process =
-        new ProcessBuilder(folder.resolve(name).toString(), "-c", script)
-            .directory(Files.createDirectories(directory).toFile())
-            .start();
+        new ProcessBuilder(command).directory(Files.createDirectories(directory).toFile()).start();
     started.add(process);
     assertThat(process.getInputStream().read()).isEqualTo('\n');
     return process;
@@ -121,6 +122,18 @@ class PostmasterTest {
   void a_server_without_a_readable_lock_file_is_adopted() throws Exception {
     Process server = start("postgres", data, "(echo; read line); exit 0");
     postmaster.adopt();
+    assertThat(postmaster.pid()).contains(server.pid());
+  }
+
+  @Test
+  void a_server_whose_directory_moved_before_the_agent_started_is_adopted() throws Exception {
+    Path other = folder.resolve("other");
+    start("postgres", other, "(echo; read line); exit 0", "-D", other.toString());
+    Process server = start("postgres", data, "(echo; read line); exit 0", "-D", data.toString());
+    Files.move(data, folder.resolve("moved"));
+
+    postmaster.adopt();
+
     assertThat(postmaster.pid()).contains(server.pid());
   }
 

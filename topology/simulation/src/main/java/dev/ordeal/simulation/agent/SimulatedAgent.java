@@ -37,6 +37,7 @@ public final class SimulatedAgent {
   private final TaskGroup group;
   private final Agent agent;
   private final AgentPort port;
+  private final SimulatedGuardian guardian;
   private boolean stopping;
 
   /** The surroundings of an agent. */
@@ -58,6 +59,7 @@ public final class SimulatedAgent {
   public SimulatedAgent(Context context) {
     this.world = context.world();
     this.host = context.host();
+    this.guardian = context.guardian();
     this.process = new OsProcess(host, "agent");
     this.group = world.group(host.name() + "/agent");
     NodeName node = new NodeName(host.name());
@@ -189,6 +191,7 @@ public final class SimulatedAgent {
     host.close(ServicePorts.REST, port);
     group.kill();
     process.die();
+    guardian.agentEnded();
   }
 
   /** Its machine loses power. */

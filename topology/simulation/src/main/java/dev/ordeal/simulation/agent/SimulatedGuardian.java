@@ -10,14 +10,15 @@ import java.util.random.RandomGenerator;
 
 /**
  * The simulated guardian of one node: kills the server after the deadline, at most one check
- * interval (20 ms) late. It outlives agents; the agent replaces one that is dead, or has not
- * checked for 700 ms, when it next moves the deadline. Not simulated: the file that both share, the
- * start time of its process, and its detection of a suspended machine by a clock, which does not
- * notice a paused virtual machine.
+ * interval (20 ms) late. It kills a promoted standby at the second check, 100 ms apart. It outlives
+ * agents; the agent replaces one that is dead, or has not checked for 700 ms, when it next moves
+ * the deadline. Not simulated: the file that both share, the start time of its process, and its
+ * detection of a suspended machine by a clock, which does not notice a paused virtual machine.
  */
 public final class SimulatedGuardian implements GuardianControl {
   private static final long CHECK_INTERVAL_NANOS = 20_000_000;
   private static final long MAX_CHECK_AGE_NANOS = 700_000_000;
+  private static final long STANDBY_CHECK_NANOS = 100_000_000;
   private static final long NONE = Long.MAX_VALUE;
 
   private final SimulatedWorld world;
@@ -30,12 +31,16 @@ public final class SimulatedGuardian implements GuardianControl {
   private long deadline = NONE;
   private long nextCheck = NONE;
 
+  /** The incarnation of the server that must stay a standby. */
+  private long standby = NONE;
+
   public SimulatedGuardian(SimulatedWorld world, Host host, SimulatedServer server) {
     this.world = world;
     this.host = host;
     this.server = server;
     this.random = world.random("guardian " + host.name());
     this.process = new OsProcess(host, "guardian");
+    server.whenAskedToPromote(() -> checkStandby(server.incarnation(), false));
   }
 
   public OsProcess process() {
@@ -53,6 +58,7 @@ public final class SimulatedGuardian implements GuardianControl {
       nextCheck = NONE;
     }
     deadline = until.nanos();
+    standby = NONE;
     scheduleCheck(deadline - now() + random.nextLong(CHECK_INTERVAL_NANOS));
   }
 
@@ -110,6 +116,44 @@ public final class SimulatedGuardian implements GuardianControl {
   @Override
   public void release() {
     deadline = NONE;
+    standby = NONE;
+  }
+
+  @Override
+  public void forbidPromotion() {
+    standby = server.incarnation();
+    if (server.isPrimary()) {
+      checkStandby(standby, false);
+    }
+  }
+
+  /** Checks only from a request to promote on, since the real checks find nothing before. */
+  private void checkStandby(long incarnation, boolean seenPromoted) {
+    OsProcess checking = process;
+    world.after(
+        STANDBY_CHECK_NANOS,
+        () ->
+            checking.handle(() -> {
+              if (!server.isAlive() || server.incarnation() != incarnation) {
+                return;
+              }
+              boolean forbidden = standby == incarnation;
+              if (forbidden && seenPromoted) {
+                server.kill();
+              } else if (forbidden || !server.isPrimary()) {
+                checkStandby(incarnation, forbidden && server.isPrimary());
+              }
+            }));
+  }
+
+  /** Without a deadline, the real guardian exits with its agent. */
+  void agentEnded() {
+    standby = NONE;
+  }
+
+  @Override
+  public boolean wasGuarding() {
+    return deadline != NONE && server.isAlive();
   }
 
   @Override

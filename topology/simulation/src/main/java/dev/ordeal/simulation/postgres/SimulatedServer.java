@@ -41,6 +41,7 @@ public final class SimulatedServer {
   private final ArchiveQueue unarchived = new ArchiveQueue();
   private final ForeignReceivers foreign = new ForeignReceivers(data, this::releaseCommits);
   private @Nullable Instance instance;
+  private Runnable onPromote = () -> {};
   private Runnable onEnd = () -> {};
   private long process = 100;
   private long incarnation;
@@ -100,6 +101,11 @@ public final class SimulatedServer {
   /** Runs {@code action} at every end of the process; replaces the previous action. */
   public void whenItEnds(Runnable action) {
     onEnd = action;
+  }
+
+  /** Runs {@code action} at every request to promote; replaces the previous action. */
+  public void whenAskedToPromote(Runnable action) {
+    onPromote = action;
   }
 
   /** Begins a fast shutdown. */
@@ -239,6 +245,7 @@ public final class SimulatedServer {
   public void promote() {
     running().setPromoteSignal(true);
     signalPostmaster(Instance::promote);
+    onPromote.run();
   }
 
   /** Removes the request of a promotion; one that has begun goes on. */

@@ -167,6 +167,9 @@ final class MistakenPorts {
     if (planted.contains(Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE)) {
       interceptors.put("allowUntil", (_, _) -> null);
     }
+    if (planted.contains(Misbehaviour.MINDS_NO_OTHER_LEADER)) {
+      interceptors.put("forbidPromotion", (_, _) -> null);
+    }
     if (planted.contains(Misbehaviour.DEMOTES_AFTER_THE_LEASE_RAN_OUT)) {
       interceptors.put(
           "allowUntil",
