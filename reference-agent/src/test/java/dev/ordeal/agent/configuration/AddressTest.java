@@ -55,4 +55,19 @@ class AddressTest {
   void a_process_of_the_node_goes_by_localhost_where_it_can(String listen, String host) {
     assertThat(ListenAddress.parse(listen, 1).orElseThrow().localHost()).isEqualTo(host);
   }
+
+  /** Patroni takes the last colon for the port's. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        ":::5433 | :: | 5433",
+        "fd00::1:5433 | fd00::1 | 5433",
+        "::1,10.0.0.1:5433 | ::1,10.0.0.1 | 5433",
+        "fd00::1 | fd00::1 | 5432"
+      })
+  void an_ipv6_address_before_a_port_needs_no_brackets(String text, String hosts, int port) {
+    assertThat(ListenAddress.parse(text, 5432))
+        .contains(new ListenAddress(List.of(hosts.split(",", -1)), port));
+  }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.agent.configuration.values;
 
+import com.google.common.net.InetAddresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +32,7 @@ public record ListenAddress(List<String> hosts, int port) {
   public static Optional<ListenAddress> parse(String text, int port) {
     String hosts = text.strip();
     int at = hosts.lastIndexOf(':');
-    boolean bareSix = hosts.chars().filter(each -> each == ':').count() > 1 && !hosts.contains("[");
-    if (at >= 0 && !bareSix && !hosts.substring(at).contains("]")) {
+    if (at >= 0 && !hosts.substring(at).contains("]") && endsWithHost(hosts.substring(0, at))) {
       String digits = hosts.substring(at + 1);
       if (!digits.matches("[0-9]{1,5}")) {
         return Optional.empty();
@@ -49,6 +49,14 @@ public record ListenAddress(List<String> hosts, int port) {
       each.add(bare);
     }
     return port < 1 || port > 65535 ? Optional.empty() : Optional.of(new ListenAddress(each, port));
+  }
+
+  /** False if {@code text} ends within an IPv6 address, so that no port follows it. */
+  private static boolean endsWithHost(String text) {
+    String last = text.substring(text.lastIndexOf(',') + 1).strip();
+    return !last.contains(":")
+        || last.endsWith("]")
+        || InetAddresses.isInetAddress(last.replaceFirst("%.*", ""));
   }
 
   /** The host at which a process on this node reaches the server by TCP. */
