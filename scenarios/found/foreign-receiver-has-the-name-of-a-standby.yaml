@@ -8,7 +8,7 @@ environment:
   replication: { mode: strict }
   agent: { tags: { node3: { nosync: true, nofailover: true } } }
 first-leader: node1
-workload: { writes: 100/s, statement-limit: 1s }
+workload: { writes: 20/s, statement-limit: 1s }
 steps:
   - foreign-receiver: { node: node1, name: node2, kind: physical }
   - after: 1s

@@ -171,9 +171,13 @@ public final class MemoryUpdate {
       return Optional.empty();
     }
     SyncState sync = seen.store().sync();
-    return !seen.storeReachable() || sync.namesOnly(seen.me())
-        ? seen.memory().synchronous().keyReplaced()
-        : Optional.of(sync).filter(_ -> sync.exists() && !seen.isSyncLost());
+    Optional<SyncState> before = seen.memory().synchronous().keyReplaced();
+    if (!seen.storeReachable() || sync.namesOnly(seen.me())) {
+      return before;
+    }
+    return before
+        .filter(_ -> sync.isLeader(seen.me()))
+        .or(() -> Optional.of(sync).filter(_ -> sync.exists() && !seen.isSyncLost()));
   }
 
   private static boolean namesChanged(Observation seen) {

@@ -76,7 +76,7 @@ public final class Votes {
     return seen.isSyncLost()
         ? missingWitnesses(seen, candidate).isEmpty()
         : haveQuorum(seen, sync, candidate)
-            || voters(seen, candidate).anyMatch(voter -> isLeader(sync, voter.name()));
+            || voters(seen, candidate).anyMatch(voter -> sync.isLeader(voter.name()));
   }
 
   /** Whether this node depends on the vote of another. */
@@ -85,13 +85,9 @@ public final class Votes {
   }
 
   private static boolean areNeeded(Observation seen, SyncState sync, String candidate) {
-    boolean hasAll = isLeader(sync, candidate) || (sync.quorum() == 0 && sync.isStandby(candidate));
+    boolean hasAll = sync.isLeader(candidate) || (sync.quorum() == 0 && sync.isStandby(candidate));
     return !seen.isForced(candidate)
         && (seen.isSyncLost() || (seen.settings().isSynchronous() && !hasAll));
-  }
-
-  private static boolean isLeader(SyncState sync, String name) {
-    return sync.leader().filter(name::equalsIgnoreCase).isPresent();
   }
 
   /** Whether enough of the standbys in {@code sync} vote for {@code candidate}. */

@@ -72,8 +72,8 @@ public record AgentMemory(
    * @param namesSince when this value was first seen
    * @param primarySince since when the server has been seen running as a primary
    * @param leavingSince when this node began to give up its role as a synchronous standby
-   * @param keyReplaced the key {@code sync}; after this node has restricted promotion to itself,
-   *     the value before that; empty once its server may have taken writes
+   * @param keyReplaced the key {@code sync}; after this node has written it for its promotion, the
+   *     value before that; empty once its server may have taken writes
    * @param written the names last written to the configuration while {@code names} were in effect
    * @param marking the members whose keys said that they {@linkplain Member#marksName mark their
    *     names} when last seen, also after those keys have expired

@@ -11,7 +11,8 @@ import java.util.TreeSet;
  *
  * @param leader the leader that wrote it; empty while the key does not exist
  * @param standbys {@code sync_standby}: the synchronous standbys, or the voters of a quorum
- * @param quorum how many other voters a candidate must reach; 0 outside quorum mode
+ * @param quorum how many other voters a candidate must reach; in synchronous mode 0, except while
+ *     the standbys change
  * @param revision of the key, 0 while it does not exist
  */
 public record SyncState(
@@ -46,7 +47,7 @@ public record SyncState(
 
   /** Whether the key contains {@code name} as standby or leader; letter case is ignored. */
   public boolean names(String name) {
-    return leader.filter(name::equalsIgnoreCase).isPresent() || isStandby(name);
+    return isLeader(name) || isStandby(name);
   }
 
   /** Whether {@code name} is a synchronous standby or voter; letter case is ignored. */
@@ -54,9 +55,14 @@ public record SyncState(
     return standbys.stream().anyMatch(name::equalsIgnoreCase);
   }
 
+  /** Whether {@code name} wrote it; letter case is ignored. */
+  public boolean isLeader(String name) {
+    return leader.filter(name::equalsIgnoreCase).isPresent();
+  }
+
   /** Whether only {@code name} may be promoted. */
   public boolean namesOnly(String name) {
-    return leader.filter(name::equalsIgnoreCase).isPresent() && standbys.isEmpty();
+    return isLeader(name) && standbys.isEmpty();
   }
 
   /** A copy with the revision of {@code other}, to overwrite it. */

@@ -135,7 +135,7 @@ public final class JobStalled extends Rule {
    */
   private static boolean couldLeadInstead(Observation seen, PeerAnswer answer) {
     Optional<SyncState> sync =
-        seen.store().sync().namesOnly(seen.me())
+        seen.store().sync().isLeader(seen.me())
             ? seen.memory()
                 .synchronous()
                 .keyReplaced()

@@ -86,7 +86,8 @@ public final class ExpectedStandbys {
   public static boolean delayCheckpoint(Observation seen) {
     return seen.settings().isSynchronous()
         && isNewerThan(seen, CHECKPOINT_DELAY)
-        && seen.store().sync().standbys().isEmpty()
+        && (seen.store().sync().standbys().isEmpty()
+            || !named(seen).containsAll(seen.store().sync().standbys()))
         && (!named(seen).isEmpty()
             || !SynchronousCandidates.of(seen).isEmpty()
             || seen.server().replication().namesEffectiveAt().isEmpty());

@@ -45,7 +45,7 @@ final class SynchronousPlanner {
   private static Step step(Observation seen, Quorum now, List<Member> wanted) {
     if (!wanted.isEmpty()) {
       return now.step(
-          wanted.stream().map(Member::name).collect(Collectors.toCollection(TreeSet::new)),
+          namesOf(wanted),
           SynchronousNames.of(seen.settings(), wanted).count(),
           SynchronousCandidates.confirmed(seen));
     }
@@ -89,6 +89,38 @@ final class SynchronousPlanner {
         .member(name)
         .map(Member::isReferenceAgent)
         .orElseGet(() -> seen.memory().synchronous().marking().contains(name));
+  }
+
+  /**
+   * The key for this node's promotion. The former leader takes its place among the voters: any
+   * group that was large enough with this node has the earlier commits with that one too. Later
+   * commits are covered only if they wait from the start. Patroni and earlier releases would elect
+   * a former leader by the length of its diverged WAL, so with them only this node may be promoted.
+   */
+  static SyncState keyForPromotion(Observation seen) {
+    SyncState sync = seen.store().sync();
+    Quorum now = present(seen);
+    Set<String> holders = new TreeSet<>(now.voters());
+    sync.leader().ifPresent(holders::add);
+    holders.removeIf(seen.me()::equalsIgnoreCase);
+    List<Member> expected = ExpectedStandbys.members(seen);
+    Step.Key key =
+        now.withKey(holders, sync.quorum())
+            .keyForBoth(namesOf(expected), SynchronousNames.of(seen.settings(), expected).count());
+    boolean waits =
+        now.waitsForNames()
+            && seen.server().replication().namesEffectiveAt().isPresent()
+            && seen.memory().synchronous().pending(seen.server()).isEmpty();
+    boolean understood =
+        seen.store().members().values().stream().allMatch(Member::marksName)
+            && seen.memory().synchronous().marking().containsAll(key.voters());
+    return !seen.isSyncLost() && waits && understood && key.voters().size() > key.quorum()
+        ? SyncState.of(seen.me(), key.voters(), key.quorum(), sync.revision())
+        : SyncState.of(seen.me(), Set.of(), 0, sync.revision());
+  }
+
+  private static Set<String> namesOf(List<Member> members) {
+    return members.stream().map(Member::name).collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** The key and the server's parameter, in terms of members. */

@@ -39,13 +39,13 @@ public final class SynchronousStandbyExit {
   }
 
   /**
-   * Whether an election takes this node to have the commits that it has confirmed. Of all copies,
-   * only a base backup of the leader is certain to contain them.
+   * Whether an election takes this node to have the commits that it has confirmed or acknowledged.
+   * Of all copies, only a base backup of the leader is certain to contain them.
    */
   public static boolean isListed(Observation seen) {
     return seen.settings().isSynchronous()
         && !seen.isStandbyCluster()
-        && seen.store().sync().isStandby(seen.me());
+        && seen.store().sync().names(seen.me());
   }
 
   /** Whether a copy that may lack such commits has to wait for this node's removal. */

@@ -22,15 +22,15 @@ public final class SynchronousSteps {
 
   private SynchronousSteps() {}
 
-  /** What precedes a promotion: only this node may be promoted until it writes the key again. */
+  /** What precedes a promotion: the key names this node as the leader. */
   public static List<Action> beforePromotion(Observation seen) {
     DynamicSettings settings = seen.settings();
     if (!settings.isSynchronous()) {
       SyncState stale = seen.store().sync();
       return stale.exists() ? List.of(new Action.DeleteSync(stale.revision())) : List.of();
     }
-    SyncState alone = SyncState.of(seen.me(), Set.of(), 0, seen.store().sync().revision());
-    return List.of(new Action.WriteSync(alone), namesBeforePromotion(seen));
+    return List.of(
+        new Action.WriteSync(SynchronousPlanner.keyForPromotion(seen)), namesBeforePromotion(seen));
   }
 
   /** Usually the standby has these names already. */
@@ -45,7 +45,7 @@ public final class SynchronousSteps {
   public static List<Action> afterFailedPromotion(Observation seen) {
     List<Action> actions = new ArrayList<>();
     SyncState sync = seen.store().sync();
-    if (sync.namesOnly(seen.me()) && seen.server().data().standbySignal()) {
+    if (sync.isLeader(seen.me()) && seen.server().data().standbySignal()) {
       seen.memory()
           .synchronous()
           .keyReplaced()

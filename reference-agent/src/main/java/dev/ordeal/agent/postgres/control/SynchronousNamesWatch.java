@@ -44,8 +44,9 @@ final class SynchronousNamesWatch {
   }
 
   /**
-   * The WAL position after which all commits wait according to the names in {@code answer}. Empty
-   * on a standby, and until the processes have been seen to reload. Does not block.
+   * The WAL position after which all commits wait according to the names in {@code answer}. On a
+   * standby, where it applies from a promotion on, the end of its WAL. Empty until the processes
+   * have been seen to reload. Does not block.
    *
    * @param asked when the query for {@code answer} began
    */
@@ -66,7 +67,7 @@ final class SynchronousNamesWatch {
       return Optional.empty();
     }
     position = position.or(answer::location);
-    return position;
+    return position.or(answer::position);
   }
 
   private Version version() {

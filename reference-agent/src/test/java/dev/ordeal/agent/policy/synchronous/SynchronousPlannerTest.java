@@ -103,6 +103,37 @@ class SynchronousPlannerTest {
     assertThat(next(seen)).containsExactly(names(NODE2));
   }
 
+  /** node1 was the synchronous standby of node2, and names node3 in advance. */
+  private static Seen successor() {
+    Seen seen =
+        Seen.replica()
+            .mode(SynchronousMode.ON, false, 1)
+            .published("node1", MARKS)
+            .published("node2", MARKS)
+            .published("node3", MARKS)
+            .sync("node2", Set.of("node1"), 0)
+            .names(NODE3, 10);
+    return seen.remembers(MemoryUpdate.after(seen.now())).noLeader().without("node2");
+  }
+
+  private static Action beforePromotion(Seen seen) {
+    return SynchronousSteps.beforePromotion(seen.now()).getFirst();
+  }
+
+  @Test
+  void the_former_leader_becomes_a_voter_at_a_promotion() {
+    assertThat(beforePromotion(successor())).isEqualTo(key(1, "node2", "node3"));
+  }
+
+  @Test
+  void no_voter_is_kept_at_a_promotion_unless_commits_wait_and_all_members_compare_timelines() {
+    assertThat(beforePromotion(successor().namesNow(NODE3))).isEqualTo(key(0));
+    assertThat(beforePromotion(successor().without("node3"))).isEqualTo(key(0));
+    assertThat(beforePromotion(successor().referenceAgent("node3"))).isEqualTo(key(0));
+    assertThat(beforePromotion(successor().sync("node1", Set.of(), 0))).isEqualTo(key(0));
+    assertThat(beforePromotion(successor().sync("node4", Set.of("node1"), 0))).isEqualTo(key(0));
+  }
+
   @Test
   void long_names_stay_distinct_within_the_limit_of_postgresql() {
     String name = "n".repeat(62);
