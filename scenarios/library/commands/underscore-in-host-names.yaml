@@ -29,5 +29,7 @@ steps:
   - switchover: { to: node2 }
   - expect: { leader: node2 }
     within: 30s
+  - expect: { writes: flowing }
+    within: 15s
 promises:
   leader-changes: { exactly: 1 }
