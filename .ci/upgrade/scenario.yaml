@@ -13,33 +13,32 @@ steps:
   - stop: node2
   - start: node2
   - &steady { expect: { streaming: 2 }, within: 60s }
-  - &synchronous
-    sql:
-      on: leader
-      run: select count(*) from pg_stat_replication where sync_state <> 'async' and application_name <> 'node3'
-      result: "1"
-    within: 30s
+  - &node2-is-listed
+    exec:
+      on: etcd1
+      run: etcdctl get --prefix /service/ | grep -q '"leader":"node1".*"sync_standby":"[^"]*node2'
+    within: 40s
   - exec: { on: node2, run: grep -q /opt/current/ /proc/$(agent-pid)/cmdline }
 
-  - after: 3s
-    switchover: { to: node2 }
+  - switchover: { to: node2 }
   - { expect: { leader: node2 }, within: 30s }
   - *steady
-  - *synchronous
-  - after: 3s
-    switchover: { to: node1 }
+  - &node1-is-listed
+    exec:
+      on: etcd1
+      run: etcdctl get --prefix /service/ | grep -q '"leader":"node2".*"sync_standby":"[^"]*node1'
+    within: 40s
+  - switchover: { to: node1 }
   - { expect: { leader: node1 }, within: 30s }
   - *steady
-  - *synchronous
+  - *node2-is-listed
 
-  - after: 3s
-    kill: node1
+  - kill: node1
   - { expect: { leader: node2 }, within: 40s }
   - start: node1
   - *steady
-  - *synchronous
-  - after: 3s
-    kill: node2
+  - *node1-is-listed
+  - kill: node2
   - { expect: { leader: node1 }, within: 40s }
   - start: node2
   - *steady
@@ -48,9 +47,8 @@ steps:
   - stop: node3
   - start: node3
   - *steady
-  - *synchronous
-  - after: 3s
-    stop: node1
+  - *node2-is-listed
+  - stop: node1
   - { expect: { leader: another-node }, within: 40s }
   - start: node1
   - *steady
