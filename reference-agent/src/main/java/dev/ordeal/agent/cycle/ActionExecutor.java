@@ -99,7 +99,13 @@ final class ActionExecutor {
     Dcs dcs = parts.dcs();
     Postgres postgres = parts.postgres();
     return switch (action) {
-      case Action.TakeLeaderKey() -> took(seen, takes(seen, decision.promotes()));
+      case Action.TakeLeaderKey() -> {
+        boolean won = takes(seen, decision.promotes());
+        if (won) {
+          agentState.remember(memory -> memory.with(memory.store().withKeyWon()));
+        }
+        yield took(seen, won);
+      }
       case Action.TakeOver() ->
           took(seen, dcs.takeOver(seen.store(), me, lease(seen), TimelineClaim.next(seen)));
       case Action.OpenBallot() -> wake(voting.open(seen));

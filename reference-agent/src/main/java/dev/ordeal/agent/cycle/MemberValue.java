@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.RecordFormat;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.agent.policy.takeover.FastFailover;
@@ -48,6 +49,12 @@ final class MemberValue {
     scheduledRestart.ifPresent(restart -> value.put("scheduled_restart", restart.written()));
     if (FastFailover.takesPart(seen.settings())) {
       value.put(Member.FAST_FAILOVER, true);
+    }
+    if (server.data().directory() == Server.DataDirectory.EMPTY) {
+      value.put(Member.WITHOUT_DATA, true);
+    }
+    if (seen.isStoreOutdated()) {
+      value.put(RecordFormat.FIELD, RecordFormat.written(seen.record()));
     }
     if (seen.settings().paused()) {
       value.put("pause", true);

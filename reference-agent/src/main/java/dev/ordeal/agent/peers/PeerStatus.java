@@ -1,11 +1,11 @@
 package dev.ordeal.agent.peers;
 
 import dev.ordeal.agent.cycle.Addressee;
-import dev.ordeal.agent.cycle.RecordFormat;
 import dev.ordeal.agent.json.Coercion;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.PeerAnswer;
+import dev.ordeal.agent.policy.model.RecordFormat;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.names.Lsn;
 import java.util.Map;

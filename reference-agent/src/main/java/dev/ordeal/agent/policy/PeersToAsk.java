@@ -57,7 +57,10 @@ public final class PeersToAsk {
    */
   private static boolean needed(Observation seen) {
     if (seen.store().leader().isEmpty()) {
-      return seen.server().isRunning();
+      return seen.server().isRunning()
+          || (seen.server().isWithoutData()
+              && seen.store().initialize().isEmpty()
+              && seen.record().leader().isPresent());
     }
     if (!seen.isNamedLeader()) {
       return false;

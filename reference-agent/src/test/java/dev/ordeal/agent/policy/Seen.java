@@ -400,6 +400,11 @@ public final class Seen {
     return this;
   }
 
+  /** No member runs yet. */
+  public Seen newCluster() {
+    return stopped("node2").stopped("node3");
+  }
+
   public Seen bootstrapClaimedBy(String name) {
     bootstrapping = Optional.of(name);
     return initialize("");
@@ -486,6 +491,24 @@ public final class Seen {
 
   public Seen record(ClusterRecord record) {
     memory = memory.with(StoreMemory.of(record));
+    return this;
+  }
+
+  /** The member key of {@code name} says that its server is stopped. */
+  public Seen stopped(String name) {
+    members.computeIfPresent(
+        name,
+        (_, it) ->
+            new Member(
+                name,
+                it.connectUrl(),
+                it.apiUrl(),
+                "stopped",
+                it.role(),
+                it.tags(),
+                it.replication(),
+                it.written(),
+                it.lease()));
     return this;
   }
 

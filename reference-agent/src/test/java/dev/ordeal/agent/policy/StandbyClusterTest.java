@@ -99,7 +99,11 @@ class StandbyClusterTest {
   @Test
   void the_first_node_is_copied_from_the_remote_primary() {
     decides(
-        following(Seen.replica()).noLeader().uninitialized().emptyData().wants(false, false, true),
+        following(Seen.replica().newCluster())
+            .noLeader()
+            .uninitialized()
+            .emptyData()
+            .wants(false, false, true),
         "data-directory-empty",
         new Action.CreateInitialize(""),
         new Action.BootstrapFromRemote(CLUSTER));

@@ -3,6 +3,7 @@ package dev.ordeal.agent.policy.election;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.RaceMemory;
+import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
 import dev.ordeal.agent.policy.model.UnfencedLeader;
@@ -134,12 +135,23 @@ public final class Election {
             .unfenced()
             .map(UnfencedLeader::name)
             .filter(name -> !name.equals(seen.me()) && !seen.isForced(seen.me()))
-            .filter(name -> seen.answer(name).filter(PeerAnswer::isReplica).isEmpty())
+            .filter(name -> !hasStoppedWriting(seen, name))
             .map(name ->
                 "not allowed to promote: "
                     + name
                     + " was the leader in maintenance mode and may still accept writes; if it is"
                     + " down, request a failover to a candidate"));
+  }
+
+  private static boolean hasStoppedWriting(Observation seen, String name) {
+    boolean isStopped =
+        seen.store()
+            .member(name)
+            .filter(member -> member.state().equals(ServerState.STOPPED.text()))
+            .isPresent();
+    return seen.answer(name)
+        .filter(answer -> answer.isReplica() || (answer.reachable() && isStopped))
+        .isPresent();
   }
 
   /**

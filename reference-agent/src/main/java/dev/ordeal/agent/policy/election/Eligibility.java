@@ -121,7 +121,10 @@ public final class Eligibility {
 
   /** False only if the key {@code sync} is in force and does not name it. */
   static boolean isListed(Observation seen, String name) {
-    return !seen.settings().isSynchronous() || seen.isSyncLost() || seen.store().sync().names(name);
+    return !seen.settings().isSynchronous()
+        || seen.isSyncLost()
+        || !seen.store().sync().exists()
+        || seen.store().sync().names(name);
   }
 
   /** In failsafe mode only members on the last leader's list may lead. */

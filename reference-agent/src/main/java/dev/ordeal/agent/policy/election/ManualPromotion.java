@@ -25,7 +25,7 @@ public final class ManualPromotion {
    * acknowledged.
    */
   public static boolean mayLackWrites(Observation seen) {
-    SyncState sync = seen.lastSync();
+    SyncState sync = seen.syncForPrimary();
     return seen.settings().isSynchronous()
         && sync.exists()
         && sync.leader().filter(seen.me()::equalsIgnoreCase).isEmpty()

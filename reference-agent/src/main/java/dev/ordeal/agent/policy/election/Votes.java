@@ -1,6 +1,7 @@
 package dev.ordeal.agent.policy.election;
 
 import dev.ordeal.agent.policy.model.ClusterRecord;
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Server;
@@ -87,7 +88,7 @@ public final class Votes {
   private static boolean areNeeded(Observation seen, SyncState sync, String candidate) {
     boolean hasAll = sync.isLeader(candidate) || (sync.quorum() == 0 && sync.isStandby(candidate));
     return !seen.isForced(candidate)
-        && (seen.isSyncLost() || (seen.settings().isSynchronous() && !hasAll));
+        && (seen.isSyncLost() || (seen.settings().isSynchronous() && sync.exists() && !hasAll));
   }
 
   /** Whether enough of the standbys in {@code sync} vote for {@code candidate}. */
@@ -102,8 +103,9 @@ public final class Votes {
   }
 
   /**
-   * The members that keep {@code candidate} from leading without the key {@code sync}. One whose
-   * record shows that it did not lead last only has to answer.
+   * The members that keep {@code candidate} from leading without the key {@code sync}. Each must
+   * vote for it, unless it has no data. If the last leader votes, it suffices that an asynchronous
+   * replica answers with a record that shows no later one.
    */
   private static SortedSet<String> missingWitnesses(Observation seen, Voter candidate) {
     ClusterRecord record = seen.record();
@@ -116,13 +118,21 @@ public final class Votes {
     seen.store().members().values().stream()
         .filter(member -> !member.apiUrl().isEmpty())
         .forEach(member -> missing.add(member.name()));
-    if (!lastLeaders.isEmpty()) {
+    seen.store().members().values().stream()
+        .filter(member -> member.written().containsKey(Member.WITHOUT_DATA))
+        .map(Member::name)
+        .filter(name ->
+            seen.answer(name)
+                .filter(answer -> answer.reachable() && answer.position().isEmpty())
+                .isPresent())
+        .forEach(missing::remove);
+    if (!lastLeaders.isEmpty() && missing.containsAll(lastLeaders)) {
       Stream.concat(
               Stream.of(seen.me()),
               seen.answers().stream()
                   .filter(answer -> isKnownFollower(record, answer))
                   .map(PeerAnswer::name))
-          .filter(name -> !lastLeaders.contains(name))
+          .filter(name -> !lastLeaders.contains(name) && !record.sync().isStandby(name))
           .forEach(missing::remove);
     }
     voters(seen, candidate).forEach(voter -> missing.remove(voter.name()));

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The newest state of the cluster that a node knows, from the store or from another node. Each node
@@ -45,11 +46,10 @@ public record ClusterRecord(
    * The record after {@code seen}. It takes nothing but timelines from a store that is outdated.
    */
   public static ClusterRecord after(Observation seen) {
-    Optional<String> cluster =
-        seen.server().data().systemIdentifier().or(seen.store()::systemIdentifier);
+    Optional<String> cluster = seen.systemIdentifier();
     ClusterRecord known = seen.record().mayDescribe(cluster) ? seen.record() : NONE;
-    for (PeerAnswer answer : seen.answers()) {
-      known = answer.record().mayDescribe(cluster) ? known.mergedWith(answer.record()) : known;
+    for (ClusterRecord other : seen.otherRecords()) {
+      known = known.mergedWith(other);
     }
     StoreView store = seen.store();
     if (!seen.storeReachable() || !known.mayDescribe(store.systemIdentifier())) {
@@ -69,8 +69,21 @@ public record ClusterRecord(
                 || isLater(sync.revision(), store.sync().revision())));
   }
 
-  /** Whether the store has a leader key that is older than the recorded one. */
-  public boolean isAheadOfLeaderKey(StoreView store) {
+  /** The member that is known to have led after the holder of the store's leader key, if any. */
+  public Optional<String> laterLeader(StoreView store) {
+    boolean isSyncLater =
+        sync.isValid()
+            && epoch == store.epoch().number()
+            && isLater(sync.revision(), store.sync().revision());
+    // The holder may have given the key a new revision by moving it to its present lease.
+    return Stream.concat(
+            leaderName().filter(_ -> isAheadOfLeaderKey(store)).stream(),
+            sync.leader().filter(_ -> isSyncLater).stream())
+        .filter(name -> store.leader().isPresent() && !store.isLeader(name))
+        .findFirst();
+  }
+
+  private boolean isAheadOfLeaderKey(StoreView store) {
     return leader.isPresent()
         && store.leader().isPresent()
         && (epoch == store.epoch().number()

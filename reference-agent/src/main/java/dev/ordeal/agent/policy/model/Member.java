@@ -30,6 +30,9 @@ public record Member(
   /** A field of the value while that setting is on. */
   public static final String FAST_FAILOVER = "fast_failover";
 
+  /** A field of the value while the data directory is empty. */
+  public static final String WITHOUT_DATA = "without_data";
+
   private static final int POSTGRES_PORT = 5432;
 
   /** A field of the value; see {@link StandbyName}. */
@@ -110,5 +113,12 @@ public record Member(
     return HostPort.of(connectUrl)
         .map(
             at -> new Upstream(name, at.host(), at.port().orElse(POSTGRES_PORT), Optional.empty()));
+  }
+
+  /** Its agent's record, which is in the key only while it is ahead of the store. */
+  public ClusterRecord record() {
+    return written.get(RecordFormat.FIELD) instanceof Map<?, ?> value
+        ? RecordFormat.read(value)
+        : ClusterRecord.NONE;
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Everything that an agent knows in one cycle: the only input of a decision.
@@ -213,24 +214,55 @@ public record Observation(
    * outdated, or only the read; the next one shows which.
    */
   public boolean isReadOutdated() {
-    return !isStoreOutdated()
-        && answers().stream()
-            .map(PeerAnswer::record)
-            .anyMatch(its ->
-                its.mayDescribe(server().data().systemIdentifier()) && its.isAheadOf(store()));
+    return !isStoreOutdated() && otherRecords().stream().anyMatch(its -> its.isAheadOf(store()));
   }
 
-  /** Whether commits were synchronous, but the key {@code sync} does not show who has them. */
+  /** The records that other members of this cluster have reported, directly or in their keys. */
+  List<ClusterRecord> otherRecords() {
+    return Stream.concat(
+            answers().stream().map(PeerAnswer::record),
+            store().membersBut(me()).stream().filter(_ -> storeReachable()).map(Member::record))
+        .filter(its -> its.leader().isPresent() && its.mayDescribe(systemIdentifier()))
+        .toList();
+  }
+
+  /** Of this node's data or, without data, of the cluster. */
+  Optional<String> systemIdentifier() {
+    return server().data().systemIdentifier().or(store()::systemIdentifier);
+  }
+
+  /**
+   * Whether commits may have been synchronous, but the key {@code sync} does not show who has them.
+   * It is rightly absent if no node has seen the last leader write it.
+   */
   public boolean isSyncLost() {
-    return !isStandbyCluster()
-        && (isStoreOutdated()
-            ? settings.isSynchronous() || record().sync().exists()
-            : settings.isSynchronous() && !store().sync().isValid());
+    if (isStandbyCluster()) {
+      return false;
+    }
+    if (isStoreOutdated()) {
+      return settings.isSynchronous() || record().sync().exists();
+    }
+    return settings.isSynchronous()
+        && !store().sync().isValid()
+        && (store().sync().exists()
+            || store().initialize().isEmpty()
+            || record().leader().isEmpty()
+            || record().sync().exists()
+            || otherRecords().stream().anyMatch(its -> its.sync().exists()));
   }
 
   /** The key {@code sync} or, if that is lost, its last known value, which may not be the last. */
   public SyncState lastSync() {
     return isSyncLost() ? record().sync() : store().sync();
+  }
+
+  /**
+   * The key {@code sync} by which a primary without the leader key is judged. One that this agent
+   * has found running in an emptied store is the operator's choice, as after a recovery from a
+   * backup.
+   */
+  public SyncState syncForPrimary() {
+    return memory.lastLeader().name().isPresent() ? lastSync() : store().sync();
   }
 
   /** The newest timeline that a leader is known to have claimed or begun; 0 if none is. */

@@ -9,31 +9,44 @@ import java.util.Optional;
  *
  * @param outdatedSince since when the record has been ahead of the store
  * @param reachableSince since when the store has been read without a failure or a long gap
- * @param keyInherited whether this node has found its name in the leader key after such a gap, and
- *     has not asked the other members since: the key may come from a snapshot
+ * @param keyOrigin how this node came to hold the leader key
  */
 public record StoreMemory(
     ClusterRecord record,
     Optional<Moment> outdatedSince,
     Optional<Moment> reachableSince,
-    boolean keyInherited) {
+    KeyOrigin keyOrigin) {
+
+  /** Whether a leader key with this node's name can come from a snapshot. */
+  public enum KeyOrigin {
+    /** No: this agent has created it. */
+    WON,
+    /** Yes, unnoticed: it was there after a gap, and the server has not been a primary since. */
+    INHERITED,
+    /** Only if this node's record shows it; also while the key names no or another node. */
+    OBSERVED
+  }
 
   /** The memory of an agent that has just started. */
   public static StoreMemory of(ClusterRecord saved) {
-    return new StoreMemory(saved, Optional.empty(), Optional.empty(), false);
+    return new StoreMemory(saved, Optional.empty(), Optional.empty(), KeyOrigin.OBSERVED);
+  }
+
+  public StoreMemory withKeyWon() {
+    return new StoreMemory(record, outdatedSince, reachableSince, KeyOrigin.WON);
   }
 
   public static StoreMemory after(Observation seen) {
     StoreMemory before = seen.memory().store();
     ClusterRecord record = ClusterRecord.after(seen);
     if (!seen.storeReachable()) {
-      return new StoreMemory(record, before.outdatedSince, Optional.empty(), before.keyInherited);
+      return new StoreMemory(record, before.outdatedSince, Optional.empty(), before.keyOrigin);
     }
     return new StoreMemory(
         record,
         before.outdatedSince.or(() -> Optional.of(seen.now())).filter(_ -> seen.isStoreOutdated()),
         Optional.of(reachableSince(seen)),
-        isKeyInherited(seen) && seen.answers().isEmpty());
+        keyOrigin(seen));
   }
 
   /** As the component of that name, including {@code seen}. */
@@ -42,10 +55,10 @@ public record StoreMemory(
   }
 
   /** As the component of that name, including {@code seen}. */
-  public static boolean isKeyInherited(Observation seen) {
-    return seen.isNamedLeader()
-        && !seen.server().isPrimary()
-        && (seen.memory().store().keyInherited || followsGap(seen));
+  public static KeyOrigin keyOrigin(Observation seen) {
+    KeyOrigin before = followsGap(seen) ? KeyOrigin.INHERITED : seen.memory().store().keyOrigin;
+    boolean isConfirmed = before == KeyOrigin.INHERITED && seen.server().isPrimary();
+    return seen.isNamedLeader() && !isConfirmed ? before : KeyOrigin.OBSERVED;
   }
 
   /** Whether another member may have led since the previous read. */

@@ -4,12 +4,14 @@ import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Rule;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 final class DataDirectoryEmpty extends Rule {
   DataDirectoryEmpty() {
@@ -95,6 +97,13 @@ final class DataDirectoryEmpty extends Rule {
     if (!seen.wanted().bootstrap() || seen.tags().noFailover()) {
       return restore(seen).or(() -> decide("waiting for leader to bootstrap"));
     }
+    Optional<String> running = memberWithData(seen);
+    if (running.isPresent()) {
+      return decide(
+          "not bootstrapping a new cluster: "
+              + running.get()
+              + " runs with the data of an existing one; stop it if you want a new cluster");
+    }
     if (seen.node().watchdogFailed()) {
       return decide(
           "cannot bootstrap a new cluster: the watchdog is required but not usable; check the"
@@ -115,6 +124,16 @@ final class DataDirectoryEmpty extends Rule {
         .flatMap(remote ->
             bootstrap(seen, "a new standby leader", new Action.BootstrapFromRemote(remote)))
         .or(() -> bootstrap(seen, "a new cluster", new Action.Bootstrap()));
+  }
+
+  /** The keys may only have been lost, and that member's own key with them. */
+  private static Optional<String> memberWithData(Observation seen) {
+    return Stream.concat(
+            seen.store().membersBut(seen.me()).stream().filter(Member::isRunning).map(Member::name),
+            seen.answers().stream()
+                .filter(answer -> answer.primary() || answer.isReplica())
+                .map(PeerAnswer::name))
+        .findFirst();
   }
 
   private Optional<Decision> bootstrap(Observation seen, String what, Action job) {

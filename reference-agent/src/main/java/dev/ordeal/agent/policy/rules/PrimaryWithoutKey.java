@@ -36,7 +36,7 @@ final class PrimaryWithoutKey extends Rule {
     }
     if (wasReplaced(seen, mine)) {
       return decide(
-          "demoting self because " + seen.lastSync().leader().orElse("") + " has taken over",
+          "demoting self because " + seen.syncForPrimary().leader().orElse("") + " has taken over",
           new Action.Demote(StopMode.IMMEDIATE, false));
     }
     if (seen.answers().stream().anyMatch(PeerAnswer::primary)) {
@@ -61,6 +61,6 @@ final class PrimaryWithoutKey extends Rule {
       return false;
     }
     return seen.newestTimeline() > timeline
-        && seen.lastSync().leader().filter(name -> !name.equals(seen.me())).isPresent();
+        && seen.syncForPrimary().leader().filter(name -> !name.equals(seen.me())).isPresent();
   }
 }

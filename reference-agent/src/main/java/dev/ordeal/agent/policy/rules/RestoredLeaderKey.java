@@ -104,7 +104,7 @@ public final class RestoredLeaderKey extends Rule {
   /** Whether this rule needs the answers of other members. */
   public static boolean needsPeers(Observation seen) {
     return heldSince(seen).isPresent()
-        || (StoreMemory.isKeyInherited(seen)
+        || (StoreMemory.keyOrigin(seen) == StoreMemory.KeyOrigin.INHERITED
             && (seen.server().isDown() || seen.server().isReplica()));
   }
 
@@ -115,14 +115,13 @@ public final class RestoredLeaderKey extends Rule {
   }
 
   private static Optional<Restored> restored(Observation seen) {
-    // A primary that has taken the key in an emptied store holds one with a lower revision too.
-    boolean applies =
-        seen.storeReachable()
-            && seen.record().isAheadOfLeaderKey(seen.store())
-            && !(seen.isNamedLeader() && seen.server().isPrimary());
+    // A key that was taken in an emptied store has a lower revision too.
+    boolean isOwn =
+        StoreMemory.keyOrigin(seen) == StoreMemory.KeyOrigin.WON
+            || (seen.isNamedLeader() && seen.server().isPrimary());
     return seen.record()
-        .leaderName()
-        .filter(last -> applies && !seen.store().isLeader(last))
+        .laterLeader(seen.store())
+        .filter(_ -> seen.storeReachable() && !isOwn)
         .map(last -> new Restored(seen.memory().store().outdatedSince().orElse(seen.now()), last));
   }
 }

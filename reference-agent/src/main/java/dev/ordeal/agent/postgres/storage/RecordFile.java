@@ -1,8 +1,8 @@
 package dev.ordeal.agent.postgres.storage;
 
-import dev.ordeal.agent.cycle.RecordFormat;
 import dev.ordeal.agent.json.Json;
 import dev.ordeal.agent.policy.model.ClusterRecord;
+import dev.ordeal.agent.policy.model.RecordFormat;
 import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;

@@ -43,7 +43,7 @@ class DataDirectoryEmptyTest {
 
   @Test
   void a_node_bootstraps_an_empty_cluster_only_if_configured() {
-    Seen seen = Seen.replica().emptyData().noLeader().uninitialized();
+    Seen seen = Seen.replica().newCluster().emptyData().noLeader().uninitialized();
     decides(seen);
     decides(
         seen.wants(false, false, true), new Action.CreateInitialize(""), new Action.Bootstrap());
@@ -51,7 +51,7 @@ class DataDirectoryEmptyTest {
 
   @Test
   void only_the_node_that_claimed_the_bootstrap_continues_it() {
-    Seen seen = Seen.replica().emptyData().noLeader().wants(false, false, true);
+    Seen seen = Seen.replica().newCluster().emptyData().noLeader().wants(false, false, true);
     decides(seen.bootstrapClaimedBy(seen.now().me()), new Action.Bootstrap());
     decides(seen.bootstrapClaimedBy("another"));
   }
@@ -108,5 +108,12 @@ class DataDirectoryEmptyTest {
     Seen paused = Seen.replica().settings(Settings.paused());
     assertThat(paused.emptyData().decision().reason()).isEqualTo("PAUSE: data directory is empty");
     assertThat(paused.unfinishedData().decision().reason()).contains("interrupted clone or rewind");
+  }
+
+  @Test
+  void no_cluster_is_bootstrapped_beside_a_member_that_has_data() {
+    Seen seen = Seen.replica().emptyData().noLeader().uninitialized().wants(false, false, true);
+    decides(seen);
+    decides(seen.without("node2").without("node3").answers("node3", false, 1000));
   }
 }

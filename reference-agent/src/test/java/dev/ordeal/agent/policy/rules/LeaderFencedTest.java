@@ -49,6 +49,19 @@ class LeaderFencedTest {
     assertThat(standing(replica.ledBy("node3"))).contains(new Action.ClearUnfenced());
   }
 
+  /** Patroni releases the leader key without deleting the mark. */
+  @Test
+  void nobody_waits_for_a_marked_node_whose_server_has_stopped() {
+    Seen seen =
+        Seen.replica()
+            .noLeader()
+            .released()
+            .unfenced("node2", OF_NODE2)
+            .answersWithoutPosition("node2");
+    assertThat(seen.decision().takesKey()).isFalse();
+    assertThat(seen.stopped("node2").decision().takesKey()).isTrue();
+  }
+
   @Test
   void no_replica_is_elected_until_the_marked_node_answers_as_a_replica_or_an_operator_decides() {
     Seen seen = Seen.replica().noLeader().released().unfenced("node2", OF_NODE2).silent("node2");

@@ -80,4 +80,12 @@ class RestoredLeaderKeyTest {
     assertThat(returned.nextCycle(Duration.ZERO).decision().reason())
         .contains("node2 may still accept writes");
   }
+
+  @Test
+  void a_key_that_this_agent_has_won_is_not_taken_for_a_restored_one() {
+    Seen winner = Seen.leader().replicaServer().record(LATER);
+    AgentMemory memory = winner.now().memory();
+    assertThat(winner.remembers(memory.with(memory.store().withKeyWon())).decision().actions())
+        .containsSubsequence(new Action.BeginEpoch("node1"), new Action.Promote());
+  }
 }

@@ -1,7 +1,5 @@
-package dev.ordeal.agent.cycle;
+package dev.ordeal.agent.policy.model;
 
-import dev.ordeal.agent.policy.model.ClusterRecord;
-import dev.ordeal.agent.policy.model.SyncState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,7 @@ import java.util.TreeSet;
  * Pure.
  */
 public final class RecordFormat {
-  /** The field of {@code GET /patroni}. */
+  /** The field of {@code GET /patroni} and of a member key. */
   public static final String FIELD = "cluster_record";
 
   private RecordFormat() {}
@@ -55,7 +53,7 @@ public final class RecordFormat {
   }
 
   /** An empty {@code value} gives {@link ClusterRecord#NONE}. */
-  public static ClusterRecord read(Map<String, Object> value) {
+  public static ClusterRecord read(Map<?, ?> value) {
     SortedMap<String, ClusterRecord.Address> members = new TreeMap<>();
     if (value.get("members") instanceof Map<?, ?> all) {
       all.forEach((name, written) -> {
