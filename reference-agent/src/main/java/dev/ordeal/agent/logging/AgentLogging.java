@@ -56,10 +56,9 @@ public final class AgentLogging {
         context, section, output -> new LogQueue(context, output, section.queueSize()));
   }
 
-  /** Writes the queued records when the process exits, for at most a second. */
-  public static void flushAtExit() {
-    var context = (LoggerContext) LoggerFactory.getILoggerFactory();
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(context::stop));
+  /** Writes the queued records, for at most a second, and ends logging. */
+  public static void stop() {
+    ((LoggerContext) LoggerFactory.getILoggerFactory()).stop();
   }
 
   /**

@@ -96,7 +96,6 @@ public final class Program {
       return;
     }
     AgentLogging.configure(configuration.log()).forEach(System.err::println);
-    AgentLogging.flushAtExit();
     run(configuration, () -> ConfigurationReader.read(path, System.getenv()));
   }
 
@@ -178,7 +177,7 @@ public final class Program {
             group);
     if (agent.isNameTaken()) {
       log.critical(NameInUse.refusal(identity.name()));
-      System.exit(1);
+      exit(1);
     }
     var rest =
         new RestServer(
@@ -187,7 +186,7 @@ public final class Program {
       rest.start();
     } catch (IOException e) {
       log.error("could not start the REST API: " + e.getMessage() + "; check section restapi");
-      System.exit(1);
+      exit(1);
     }
     warmUp(group, calls, addresses);
     reloading.onChange(_ -> effective.reload());
@@ -209,7 +208,7 @@ public final class Program {
     rest.stop();
     agent.stop();
     guard.close();
-    System.exit(code.get());
+    exit(code.get());
   }
 
   private static void warmUp(TaskGroup group, HttpPeerCalls calls, Map<String, String> addresses) {
@@ -222,7 +221,7 @@ public final class Program {
       return StoreClients.connect(world, configuration, group, log);
     } catch (IOException e) {
       System.err.println(e.getMessage());
-      System.exit(1);
+      exit(1);
       throw new IllegalStateException(e);
     }
   }
@@ -235,9 +234,14 @@ public final class Program {
           "could not load the TLS files of section ctl or restapi: "
               + e.getMessage()
               + "; check their paths, permissions and format");
-      System.exit(1);
+      exit(1);
       throw new IllegalStateException(e);
     }
+  }
+
+  private static void exit(int code) {
+    AgentLogging.stop();
+    System.exit(code);
   }
 
   private static void end(AtomicInteger code, int with, CountDownLatch ended) {

@@ -110,11 +110,6 @@ public final class ServerConfiguration {
     return unread || !written.equals(Optional.of(inputs()));
   }
 
-  /** Has the files written again, because something else may have changed them. */
-  public void requestWrite() {
-    written = Optional.empty();
-  }
-
   private Inputs inputs() {
     return new Inputs(
         archiveSuspensions.get() > 0 ? dynamic.withoutArchive() : dynamic,
@@ -181,7 +176,7 @@ public final class ServerConfiguration {
     boolean before = unread;
     // If writing fails, some files may already have been replaced.
     unread = true;
-    requestWrite();
+    written = Optional.empty();
     Inputs wanted = inputs();
     namesInFile = namesInFile.writing(wanted.names);
     unread = files.write(wanted.settings, replica, wanted.upstream, wanted.names) || before;
@@ -212,7 +207,7 @@ public final class ServerConfiguration {
 
   /** Writes all files for the first start after a custom bootstrap method. */
   public synchronized void writeForRecovery(CustomMethod method) {
-    requestWrite();
+    written = Optional.empty();
     files.writeForRecovery(dynamic, method, managedNames());
   }
 }
