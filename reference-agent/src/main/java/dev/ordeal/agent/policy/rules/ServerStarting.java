@@ -50,7 +50,7 @@ final class ServerStarting extends Rule {
         .filter(_ -> seen.isNamedLeader() && !seen.settings().paused());
   }
 
-  /** A server that only refuses the agent's login has started. */
+  /** A server that refuses the agent's login, and does so promptly, has started. */
   private static boolean exceedsStartTimeout(Observation seen) {
     Duration timeout =
         seen.job()
@@ -58,7 +58,7 @@ final class ServerStarting extends Rule {
             .orElse(seen.settings().failover().primaryStartTimeout());
     return seen.isNamedLeader()
         && !seen.settings().paused()
-        && !seen.server().acceptsWrites()
+        && !(seen.server().acceptsWrites() && seen.fromServer().silentSince().queries().isEmpty())
         && seen.memory()
             .server()
             .startedAt()

@@ -142,6 +142,20 @@ final class ServerSilentTest {
         "server-starting");
   }
 
+  @Test
+  void a_primary_that_only_refuses_the_agent_outlasts_primary_start_timeout() {
+    decides(lockedOutForLong().answers("node2", false, 1000), "server-starting");
+    decides(
+        lockedOutForLong().serverSilentFor(LEASE).answers("node2", false, 1000),
+        "server-starting",
+        GIVE_UP);
+  }
+
+  private static Seen lockedOutForLong() {
+    Seen seen = Seen.leader().server(ServerState.STARTING).primary();
+    return seen.remembers(MemoryUpdate.after(seen.now())).later(Duration.ofSeconds(301));
+  }
+
   private static Seen starting(Impairment.Kind kind) {
     Seen seen = impaired(kind).server(ServerState.STARTING).job(Job.Kind.START);
     return seen.remembers(MemoryUpdate.after(seen.now()));
