@@ -13,6 +13,7 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
+import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -89,6 +90,17 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
   /** The worst of all verdicts. */
   public Outcome outcome() {
     return Judge.overall(verdicts);
+  }
+
+  /**
+   * Whether every promise was judged, except {@code old-sessions-closed}, which a random schedule
+   * without a change of leader does not put to the test.
+   */
+  @Internal
+  public boolean isConclusive() {
+    return verdicts.stream()
+        .filter(verdict -> !verdict.promise().equals("old-sessions-closed"))
+        .noneMatch(verdict -> verdict.outcome() == Outcome.INCONCLUSIVE);
   }
 
   /** The verdicts that differ from the expected ones. */

@@ -16,7 +16,8 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /**
- * Random faults during random background work, for {@code soak --busy}. No fault destroys a disk or
+ * Random faults during random background work, for {@code soak --busy}, with the consumer of a
+ * logical slot, foreign WAL receivers and scheduled operations. No fault destroys a disk or
  * overrides the agents, so the promises of synchronous replication apply to every schedule.
  */
 public final class BusySchedules {
@@ -44,6 +45,7 @@ public final class BusySchedules {
     DraftEnvironment block =
         new DraftEnvironment(name, Optional.empty()).with("storage", "block").with("archive", "on");
     block = agent.map(block::under).orElse(block);
+    block = ConsumedSlot.withSlot(block);
     environment =
         block.plan().offers(Capability.DATA)
             ? block
@@ -57,6 +59,16 @@ public final class BusySchedules {
             RealWorld.of(seed).random("busy schedule"), plan, Exploration.FIRST_GENERATOR);
     SequencedMap<String, Object> background = background(random);
     List<DraftStep> steps = new ArrayList<>(List.of(DraftStep.waiting(random.between(1, 8))));
+    // A stream of its own, so that a seed keeps its faults.
+    var extras =
+        RandomSteps.of(RealWorld.of(seed).random("busy extras"), plan, Exploration.FIRST_GENERATOR);
+    if (extras.random().nextBoolean()) {
+      steps.addFirst(
+          ForeignConfirmations.receiver("every-node", extras.pick("physical", "logical"), extras));
+    }
+    Optional<Duration> due =
+        Optional.of(ScheduledOperations.soon(extras)).filter(_ -> extras.between(1, 3) == 1);
+    due.ifPresent(time -> steps.add(ScheduledOperations.operation(time, extras)));
     if (random.between(1, 5) == 1) {
       background.put("checkpoint", group("pause", "100ms"));
       steps.addAll(standbysReturnDuringCheckpoint(random));
@@ -74,6 +86,8 @@ public final class BusySchedules {
     steps.add(
         DraftStep.once(
             steps.getLast().lasts().orElse(Duration.ofSeconds(3)), "heal", "everything"));
+    // The next round must not inherit the request.
+    due.ifPresent(time -> steps.add(DraftStep.waiting(time.plus(beyondLease()).toSeconds())));
     steps.add(
         new DraftStep(
             Duration.ZERO,
@@ -83,13 +97,20 @@ public final class BusySchedules {
     SequencedMap<String, Object> promises = ScheduleGenerator.promises(plan);
     promises.remove(ScheduleGenerator.SESSIONS_CLOSED);
     promises.remove(ScheduleGenerator.LINEARIZABLE);
-    List.of("data-intact", "replicas-identical", "archive-complete")
+    List.of("data-intact", "replicas-identical", ScheduleGenerator.ARCHIVE_COMPLETE)
         .forEach(name -> promises.put(name, group()));
+    promises.put(ConsumedSlot.PROMISE, group("exactly", 0));
     return new DraftScenario(
             "busy schedule of seed " + seed,
             "A generated schedule.",
             environment,
-            group("writes", "50/s", "background", background),
+            group(
+                "writes",
+                "50/s",
+                "background",
+                background,
+                "consumer",
+                ConsumedSlot.consumer(extras.between(1, 4))),
             steps,
             promises)
         .scenario();

@@ -6,7 +6,8 @@ import java.util.random.RandomGenerator;
 
 /** The kinds that version 4 of the generator added. Most end with a long calm under faults. */
 final class CalmSchedules {
-  private static final int KIND_CASES = 20;
+  private static final int KIND_CASES = 22;
+  private static final int LONGEST_INTERVAL_SECONDS = 20;
 
   private CalmSchedules() {}
 
@@ -23,7 +24,18 @@ final class CalmSchedules {
       case 10, 11, 12 -> new KeysLostWithoutPrimary();
       case 13, 14 ->
           isSynchronous ? new ForeignConfirmations() : new LaggingCandidate(random.nextBoolean());
+      case 15, 16 ->
+          new ConsumedSlot(underConsumer(random), random.nextInt(1, LONGEST_INTERVAL_SECONDS));
       default -> new LeaderStaysAway();
+    };
+  }
+
+  /** Kinds that keep the usual promises, and after which the consumer has time to read. */
+  private static ScheduleKind underConsumer(RandomGenerator random) {
+    return switch (random.nextInt(3)) {
+      case 0 -> new LeaderStaysAway();
+      case 1 -> new LastingFaults(new FaultsDuringOperations());
+      default -> new LastingFaults(new SuccessiveLeaderFailures());
     };
   }
 }

@@ -106,6 +106,11 @@ final class ScheduleGenerator {
         promises.put(ARCHIVE_COMPLETE, group());
       }
     }
+    SequencedMap<String, Object> workload = workload(plan);
+    workload.putAll(kind.workload());
+    if (workload.containsKey("consumer")) {
+      promises.put(ConsumedSlot.PROMISE, group("exactly", 0));
+    }
     kind.excludedPromises(steps).forEach(promises::remove);
     if (steps.stream().anyMatch(FaultKind::revokesLease)) {
       promises.remove(MISROUTED);
@@ -120,7 +125,7 @@ final class ScheduleGenerator {
             "generated from seed " + seed,
             "A generated schedule.",
             environment,
-            workload(plan),
+            workload,
             steps,
             promises);
     return new Schedule(draft, randomSteps, targetedFaults);

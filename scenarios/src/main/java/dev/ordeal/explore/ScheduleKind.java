@@ -12,6 +12,11 @@ interface ScheduleKind {
     return RandomSteps.group();
   }
 
+  /** Additional clients, as under {@code workload} in a scenario file; none by default. */
+  default SequencedMap<String, Object> workload() {
+    return RandomSteps.group();
+  }
+
   /** The usual promises that no agent could keep under this schedule. */
   default List<String> excludedPromises(List<DraftStep> steps) {
     return List.of();

@@ -36,9 +36,6 @@ record ScheduleRun(
   /** The promise that the environment comes up before the first fault. */
   static final String STARTS = "starts";
 
-  /** Promises that are always inconclusive without a change of leader. */
-  private static final Set<String> NEEDS_A_FAILOVER = Set.of("old-sessions-closed");
-
   static ScheduleRun of(DraftScenario draft, long seed, Set<? extends Decorator> decorators) {
     return of(draft.scenario(), seed, decorators);
   }
@@ -46,16 +43,15 @@ record ScheduleRun(
   static ScheduleRun of(Scenario scenario, long seed, Set<? extends Decorator> decorators) {
     try {
       Simulation.Seen seen = Simulation.watch(scenario, seed, decorators);
-      List<Verdict> verdicts = Judgement.of(scenario, seen.evidence()).verdicts();
+      Judgement judgement = Judgement.of(scenario, seen.evidence());
+      List<Verdict> verdicts = judgement.verdicts();
       return new ScheduleRun(
           verdicts.stream().filter(verdict -> verdict.outcome() == Outcome.FAIL).toList(),
           verdicts.stream()
               .filter(verdict -> verdict.outcome() == Outcome.PASS)
               .map(Verdict::promise)
               .toList(),
-          verdicts.stream()
-              .filter(verdict -> !NEEDS_A_FAILOVER.contains(verdict.promise()))
-              .noneMatch(verdict -> verdict.outcome() == Outcome.INCONCLUSIVE),
+          judgement.isConclusive(),
           CoveredPaths.of(seen),
           RunTimeline.of(seen),
           seen.evidence().events());

@@ -25,9 +25,20 @@ class BusySchedulesTest {
     assertThat(all)
         .allSatisfy(each ->
             assertThat(each.text())
-                .contains("acknowledged-writes-lost", "data-intact", "archive-complete"));
+                .contains(
+                    "acknowledged-writes-lost",
+                    "data-intact",
+                    "archive-complete",
+                    "changes-skipped"));
     assertThat(all.stream().map(Scenario::text).collect(Collectors.joining()))
-        .contains("hang-disk", "fail-disk", "slow-disk", "base-backup", "long-query");
+        .contains(
+            "hang-disk",
+            "fail-disk",
+            "slow-disk",
+            "base-backup",
+            "long-query",
+            "foreign-receiver",
+            "schedule:");
     assertThat(schedules.scenario(0).text()).isEqualTo(all.getFirst().text());
   }
 }

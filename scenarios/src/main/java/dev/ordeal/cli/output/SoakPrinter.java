@@ -46,7 +46,7 @@ public final class SoakPrinter {
 
   /**
    * Prints the result; the exit code is {@link ExitCode#BROKEN} if a promise was broken or an agent
-   * leaks, and {@link ExitCode#INCONCLUSIVE} if no round has a verdict.
+   * leaks, and {@link ExitCode#INCONCLUSIVE} unless most rounds have a verdict.
    */
   public ExitCode print(List<SoakRound> rounds) {
     List<SoakRound> broken =
@@ -93,7 +93,10 @@ public final class SoakPrinter {
     if (!held) {
       return ExitCode.BROKEN;
     }
-    return inconclusive == rounds.size() ? ExitCode.INCONCLUSIVE : ExitCode.HELD;
+    long judged = rounds.stream().filter(round -> round.judgement().isConclusive()).count();
+    return inconclusive == rounds.size() || judged <= rounds.size() / 2
+        ? ExitCode.INCONCLUSIVE
+        : ExitCode.HELD;
   }
 
   private void print(AgentGrowth growth) {
