@@ -108,6 +108,11 @@ final class ScheduleGenerator {
     }
     SequencedMap<String, Object> workload = workload(plan);
     workload.putAll(kind.workload());
+    if (version > 3 && Vacancies.endsWithCalm(plan, steps)) {
+      // The search for an order cannot handle as many unknown outcomes as a long outage gives.
+      workload.remove("registers");
+      promises.remove(LINEARIZABLE);
+    }
     if (workload.containsKey("consumer")) {
       promises.put(ConsumedSlot.PROMISE, group("exactly", 0));
     }

@@ -4,6 +4,7 @@ import static dev.ordeal.explore.RandomSteps.group;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.promises.Capability;
+import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,6 +32,13 @@ final class Vacancies {
     EnvironmentPlan plan = randomSteps.plan();
     Duration time = bound(plan, List.of()).plus(plan.agent().timeToLive());
     return DraftStep.waiting(time.toSeconds() + randomSteps.between(3, 8));
+  }
+
+  static boolean endsWithCalm(EnvironmentPlan plan, List<DraftStep> steps) {
+    DraftStep last = steps.getLast();
+    return last.verb().equals("wait")
+        && Quantity.duration(last.meaning().toString()).orElseThrow().compareTo(bound(plan, steps))
+            > 0;
   }
 
   /** The node fails in a random way, and stays so until the end of the schedule. */
