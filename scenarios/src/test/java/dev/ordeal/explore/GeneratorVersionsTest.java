@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.promises.Capability;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -47,6 +48,46 @@ class GeneratorVersionsTest {
             "synchronous_mode",
             "tags:",
             "nodes: 5");
+  }
+
+  @Test
+  void version_3_gives_the_schedules_that_it_always_gave() {
+    assertThat(schedules(3, 200).stream().map(DraftScenario::text).toList().hashCode())
+        .isEqualTo(-1282833032);
+  }
+
+  @Test
+  void version_4_gives_valid_scenarios_that_all_promise_a_leader() {
+    List<DraftScenario> drafts = schedules(4, 400);
+
+    assertThat(drafts)
+        .allSatisfy(draft -> assertThat(draft.scenario().text()).contains("leader-when-possible"));
+    assertThat(drafts.stream().map(DraftScenario::text).collect(Collectors.joining()))
+        .contains(
+            "schedule:",
+            "only: starts",
+            "only: promotions",
+            "foreign-receiver",
+            "changes-skipped",
+            "archive-complete",
+            "nofailover",
+            "mode: strict",
+            "1KB")
+        .doesNotContain("after-leading");
+  }
+
+  @Test
+  void version_4_excuses_no_synchronous_write_that_is_lost_with_a_key() {
+    assertThat(schedules(4, 400))
+        .filteredOn(draft -> draft.environment().plan().offers(Capability.SYNCHRONOUS_MODE))
+        .filteredOn(draft ->
+            draft.steps().stream()
+                .anyMatch(step ->
+                    List.of("delete-keys", "write-key", "store-snapshot").contains(step.verb())))
+        .isNotEmpty()
+        .allSatisfy(draft ->
+            assertThat(draft.promises())
+                .containsKeys(ScheduleGenerator.LOST, ScheduleGenerator.LEADERS_AT_ONCE));
   }
 
   @Test

@@ -51,6 +51,8 @@ public enum Misbehaviour implements Decorator {
   TAKES_THE_END_OF_A_LEASE_FOR_THE_END_OF_ITS_LEADER,
   /** A replica competes for the leader key on an outdated timeline. */
   IGNORES_TIMELINES,
+  /** In quorum mode, commits may be confirmed by a standby alone that may not be promoted. */
+  LETS_NOFAILOVER_STANDBYS_VOTE,
   /** A new leader is promoted before it has removed the standbys from the key {@code sync}. */
   PROMOTES_BEFORE_THE_SYNC_KEY,
   /** The agent never sets {@code synchronous_standby_names}. */

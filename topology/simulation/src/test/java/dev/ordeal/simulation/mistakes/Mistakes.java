@@ -101,7 +101,7 @@ final class Mistakes {
     Policy policy = MistakenPolicy.of(HaPolicy.STANDARD, planted);
     return new AgentParts(
         original.world(),
-        seen -> ports.afterDecision(policy.decide(observation.of(seen))),
+        seen -> ports.afterDecision(policy.decide(MistakenKeys.of(observation.of(seen), planted))),
         original.identity(),
         original.addresses(),
         original.tags(),

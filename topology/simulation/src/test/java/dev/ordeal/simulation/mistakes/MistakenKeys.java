@@ -1,0 +1,34 @@
+package dev.ordeal.simulation.mistakes;
+
+import dev.ordeal.agent.policy.model.Member;
+import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.StoreView;
+import dev.ordeal.agent.policy.model.Tags;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Hides parts of the keys in the store from the policy of one agent. */
+final class MistakenKeys {
+  private MistakenKeys() {}
+
+  static Observation of(Observation seen, Set<Misbehaviour> planted) {
+    StoreView store = seen.store();
+    if (planted.contains(Misbehaviour.LETS_NOFAILOVER_STANDBYS_VOTE) && store.isLeader(seen.me())) {
+      SortedMap<String, Member> members = new TreeMap<>(store.members());
+      members.replaceAll((_, member) -> promotable(member));
+      store = Records.with(store, "members", members);
+    }
+    return store.equals(seen.store())
+        ? seen
+        : Records.with(seen, "fromStore", Records.with(seen.fromStore(), "view", store));
+  }
+
+  private static Member promotable(Member member) {
+    var tags = new LinkedHashMap<>(member.tags().written());
+    tags.keySet().removeAll(List.of("nofailover", "failover_priority"));
+    return Records.with(member, "tags", new Tags(tags));
+  }
+}
