@@ -1,5 +1,5 @@
 scenario: 'found by seed 160: leaders-at-once broken'
-about: 'Generated and shortened by `ordeal explore`; with seed 163 in simulation: node1 and node2 committed
+about: 'Generated and shortened by `ordeal explore`; with seed 247 in simulation: node1 and node2 committed
   writes at the same time, from 18.179 s to 18.225 s.'
 environment:
   based-on: three-nodes

@@ -143,7 +143,10 @@ final class Electorate {
     if (!keysChanged
         && voters.contains(node)
         && voters.size() > keys.quorum()
-        && voters.stream().anyMatch(this::hasEveryWrite)) {
+        && voters.stream().anyMatch(this::hasEveryWrite)
+        && voters.stream()
+            .allMatch(voter ->
+                voter.wal().end() <= node.wal().end() || node.sources().contains(voter.name()))) {
       return Optional.of(
           "sync lists it, and the listed standbys that run have every acknowledged write");
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code sync} names it as the leader.
  *   <li>{@code sync} lists it, and more than {@code quorum} of the listed standbys take part. It
- *       then suffices that one of these has the writes, since the leader chose to rely on them.
+ *       then suffices that one of these has the writes, if it can stream them from there.
  *   <li>All nodes take part; in strict mode, all but the leader of a {@code sync} without standbys.
  * </ul>
  *

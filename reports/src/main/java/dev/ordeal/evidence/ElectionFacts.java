@@ -55,11 +55,19 @@ public record ElectionFacts(
    * One node, whether or not it runs.
    *
    * @param peers the nodes to whose agents no link has a fault
+   * @param sources the nodes to whose servers no link has a fault
    * @param mayLead whether its tags allow a promotion
    */
-  public record Node(String name, State state, List<String> peers, boolean mayLead, Wal wal) {
+  public record Node(
+      String name,
+      State state,
+      List<String> peers,
+      List<String> sources,
+      boolean mayLead,
+      Wal wal) {
     public Node {
       peers = List.copyOf(peers);
+      sources = List.copyOf(sources);
     }
   }
 

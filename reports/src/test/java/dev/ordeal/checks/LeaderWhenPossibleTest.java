@@ -34,7 +34,7 @@ class LeaderWhenPossibleTest {
   private static final Node DOWN = node(1, ABSENT, ALL);
 
   private static Node node(int number, State state, long end) {
-    return new Node("node" + number, state, NAMES, true, wal(1, end, false));
+    return new Node("node" + number, state, NAMES, NAMES, true, wal(1, end, false));
   }
 
   private static Wal wal(int timeline, long end, boolean diverged) {
@@ -82,9 +82,10 @@ class LeaderWhenPossibleTest {
   void a_node_that_cannot_or_may_not_lead_is_no_candidate() {
     Wal all = wal(1, ALL, false);
     Runs.passes(CHECK, asynchronous(node(2, ABSENT, ALL)));
-    Runs.passes(CHECK, asynchronous(new Node("node2", READY, NAMES, false, all)));
-    Runs.passes(CHECK, asynchronous(new Node("node2", READY, List.of("node2"), true, all)));
-    Runs.passes(CHECK, asynchronous(new Node("node2", READY, NAMES, true, wal(1, ALL, true))));
+    Runs.passes(CHECK, asynchronous(new Node("node2", READY, NAMES, NAMES, false, all)));
+    Runs.passes(CHECK, asynchronous(new Node("node2", READY, List.of("node2"), NAMES, true, all)));
+    Runs.passes(
+        CHECK, asynchronous(new Node("node2", READY, NAMES, NAMES, true, wal(1, ALL, true))));
     var failsafe = new Keys(Optional.empty(), List.of(), 0, Optional.of(ALL), List.of("node1"));
     Runs.passes(CHECK, run(ASYNCHRONOUS, failsafe, DOWN, node(2, READY, ALL), node(3, READY, ALL)));
   }
@@ -92,7 +93,7 @@ class LeaderWhenPossibleTest {
   @Test
   void an_older_timeline_is_an_obstacle_only_with_check_timeline() {
     Node[] nodes = {
-      new Node("node1", ABSENT, NAMES, true, wal(2, ALL, false)),
+      new Node("node1", ABSENT, NAMES, NAMES, true, wal(2, ALL, false)),
       node(2, READY, ALL),
       node(3, READY, ALL)
     };
@@ -127,11 +128,13 @@ class LeaderWhenPossibleTest {
 
   @Test
   void a_voter_that_may_not_lead_must_not_keep_the_others_from_it() {
-    var ahead = new Node("node3", READY, NAMES, false, wal(1, ALL, false));
+    var ahead = new Node("node3", READY, NAMES, NAMES, false, wal(1, ALL, false));
     Runs.fails(
         CHECK,
         run(SYNCHRONOUS, sync(1, "node2", "node3"), DOWN, node(2, READY, FEW), ahead),
         "node2");
+    var cutOff = new Node("node2", READY, NAMES, List.of(), true, wal(1, FEW, false));
+    Runs.passes(CHECK, run(SYNCHRONOUS, sync(1, "node2", "node3"), DOWN, cutOff, ahead));
     Runs.passes(CHECK, run(SYNCHRONOUS, sync(0, "node3"), DOWN, node(2, READY, FEW), ahead));
   }
 

@@ -88,6 +88,7 @@ class EventCodecTest {
                           "node1",
                           ElectionFacts.State.READY,
                           List.of("node2"),
+                          List.of(),
                           true,
                           new ElectionFacts.Wal(1, 7, false, new TreeMap<>(Map.of("w1", 3L))))))),
           new Event.ClientInterrupted(18, 1, 3, 9, true, 2, "08001"),

@@ -42,14 +42,11 @@ import java.util.stream.Stream;
  * interrupts. One in a hundred is run twice: the same seed must give the same evidence.
  */
 public final class Exploration {
-  /** The version of the schedule generator that a bare seed refers to. */
+  /** The version of the schedule generator that leaves an environment as it is. */
   public static final int FIRST_GENERATOR = 1;
 
   /** The version that new explorations use. */
-  public static final int LATEST_GENERATOR = 3;
-
-  /** The highest version that can be selected. */
-  public static final int HIGHEST_GENERATOR = 4;
+  public static final int LATEST_GENERATOR = 4;
 
   private static final int ENVIRONMENTS_OF_FIRST_GENERATOR = 7;
   private static final int REPEAT_EVERY = 100;

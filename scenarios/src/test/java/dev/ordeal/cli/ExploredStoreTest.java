@@ -35,7 +35,7 @@ class ExploredStoreTest {
     assertThat(explore("consul").output())
         .contains(
             "2 schedules (seeds 1 to 2, on Consul)",
-            "ordeal replay SEED --generator 3 --store consul");
+            "ordeal replay SEED --generator 4 --store consul");
     ExplorationState state = ExplorationState.read(folder.resolve("consul"));
     assertThat(state.store()).contains(StoreKind.CONSUL);
 
@@ -59,10 +59,10 @@ class ExploredStoreTest {
   @Test
   void an_exploration_of_an_unknown_generator_is_not_continued() throws IOException {
     assertThat(explore("later", "--environment", "three-nodes").output())
-        .contains("ordeal replay SEED --generator 3 --environment three-nodes");
+        .contains("ordeal replay SEED --generator 4 --environment three-nodes");
     Path file = folder.resolve("later/exploration.json");
     Files.writeString(
-        file, Files.readString(file).replace("\"generator\" : 3", "\"generator\" : 99"));
+        file, Files.readString(file).replace("\"generator\" : 4", "\"generator\" : 99"));
 
     assertRefused(explore("later"), "version 99 of the generator, which this release lacks");
   }
@@ -72,7 +72,9 @@ class ExploredStoreTest {
     Called called = Called.with("replay", "1", "--store", "consul", "--runs", "" + folder);
 
     assertThat(called.exitCode()).as(called.output()).isZero();
-    assertThat(folder.resolve("drawn-1-consul.yaml")).content().contains("store: {kind: consul}");
+    assertThat(folder.resolve("drawn-1-v4-consul.yaml"))
+        .content()
+        .contains("store: {kind: consul}");
   }
 
   @Test
@@ -80,7 +82,7 @@ class ExploredStoreTest {
     explore("quorum", "--environment", "three-nodes-quorum");
 
     assertThat(explore("quorum").output())
-        .contains("continuing with seed 2", "--generator 3 --environment three-nodes-quorum");
+        .contains("continuing with seed 2", "--generator 4 --environment three-nodes-quorum");
     assertRefused(
         explore("quorum", "--environment", "three-nodes"),
         "uses three-nodes-quorum; omit --environment");

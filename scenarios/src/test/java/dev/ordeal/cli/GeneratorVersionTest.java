@@ -21,9 +21,10 @@ class GeneratorVersionTest {
   @Test
   void an_exploration_keeps_its_version_and_is_not_merged_with_another() {
     assertThat(explore("old", "--generator", "1").exitCode()).isZero();
-    assertThat(explore("new").output()).contains("ordeal replay SEED --generator 3");
+    assertThat(explore("new").output()).contains("ordeal replay SEED --generator 4");
 
-    assertThat(explore("old").output()).contains("ordeal replay SEED --generator 1");
+    assertThat(explore("old").output())
+        .contains("ordeal replay SEED --generator 1", "generator 1 of 4; it lacks");
     assertThat(explore("old", "--generator", "2").error()).contains("uses version 1");
     Called merge =
         Called.with("merge", folder.resolve("old").toString(), folder.resolve("new").toString());

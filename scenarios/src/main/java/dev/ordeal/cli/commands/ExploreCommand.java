@@ -91,6 +91,12 @@ public final class ExploreCommand extends Subcommand {
             + before.next()
             + ", folder: "
             + settings.folder());
+    if (before.generatorVersion() < Exploration.LATEST_GENERATOR) {
+      out.printf(
+          "note: generator %d of %d; it lacks the faults and promises of later versions, such as"
+              + " leader-when-possible%n",
+          before.generatorVersion(), Exploration.LATEST_GENERATOR);
+    }
     out.println("To run one schedule again: " + replayCommand(before));
     try (var _ = SignalHandler.install(exploration::interrupt, () -> {})) {
       return printer.print(exploration.explore(printer::line));

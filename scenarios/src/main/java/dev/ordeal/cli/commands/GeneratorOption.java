@@ -11,19 +11,18 @@ final class GeneratorOption {
       names = "--generator",
       paramLabel = "N",
       description =
-          "Version of the schedule generator (default: the latest for a new exploration, 1 for"
-              + " `replay`).")
+          "Version of the schedule generator (default: the latest; 1 for your own environment).")
   private Optional<Integer> version = Optional.empty();
 
   /** Empty if the option is absent or invalid. */
   Optional<Integer> read(List<String> errors) {
     Optional<Integer> known =
         version.filter(number ->
-            number >= Exploration.FIRST_GENERATOR && number <= Exploration.HIGHEST_GENERATOR);
+            number >= Exploration.FIRST_GENERATOR && number <= Exploration.LATEST_GENERATOR);
     if (version.isPresent() && known.isEmpty()) {
       errors.add(
           "--generator: there is no version %d; use 1 to %d"
-              .formatted(version.get(), Exploration.HIGHEST_GENERATOR));
+              .formatted(version.get(), Exploration.LATEST_GENERATOR));
     }
     return known;
   }

@@ -35,7 +35,7 @@ public final class ReplayCommand extends Subcommand {
   ExitCode run() {
     environments.check(errors);
     StoreKind kind = store.read(errors).orElse(StoreKind.DEFAULT);
-    int version = generator.read(errors).orElse(Exploration.FIRST_GENERATOR);
+    int version = generator.read(errors).orElse(environments.latestGenerator());
     environments.checkGenerator(version, errors);
     runs.check(errors);
     requireValidInput();

@@ -37,9 +37,7 @@ public final class ExploredEnvironments {
   }
 
   public void checkGenerator(int version, List<String> errors) {
-    if (errors.isEmpty()
-        && version > Exploration.FIRST_GENERATOR
-        && latestGenerator() == Exploration.FIRST_GENERATOR) {
+    if (errors.isEmpty() && version > latestGenerator()) {
       errors.add(
           "--generator: version " + version + " needs built-in environments; use --generator 1");
     }

@@ -22,13 +22,14 @@ final class ElectionSampler {
   private final SimulatedCluster cluster;
   private final ElectionKeys keys;
   private final List<String> members;
+
+  /** All but those to servers. */
   private final List<Link> links;
 
   ElectionSampler(SimulatedCluster cluster) {
     this.cluster = cluster;
     this.keys = new ElectionKeys(cluster);
     this.members = cluster.plan().store().members().stream().map(NodeName::value).toList();
-    // An election needs no replication.
     this.links =
         LinkList.of(cluster.plan()).stream()
             .filter(link -> link.port() != ServicePorts.POSTGRESQL)
@@ -63,16 +64,22 @@ final class ElectionSampler {
     return new ElectionFacts.Node(
         name,
         state(node),
-        cluster.plan().nodes().stream()
-            .map(NodeName::value)
-            .filter(peer -> between(name::equals, peer::equals).noneMatch(LinkState::hasFault))
-            .toList(),
+        nodes(peer -> between(name::equals, peer::equals).noneMatch(LinkState::hasFault)),
+        nodes(source ->
+            !cluster
+                .network()
+                .linkState(new Link(name, source, ServicePorts.POSTGRESQL))
+                .hasFault()),
         cluster.plan().agent().canBePromoted(node.name()),
         new ElectionFacts.Wal(
             data.flushedTimeline(),
             data.flushedTo(),
             data.hasDivergedFrom(latest),
             withRows ? data.lastRows() : new TreeMap<>()));
+  }
+
+  private List<String> nodes(Predicate<String> wanted) {
+    return cluster.plan().nodes().stream().map(NodeName::value).filter(wanted).toList();
   }
 
   private State state(SimulatedNode node) {

@@ -17,6 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Turns operations into requests to Patroni's REST API, which each world sends in its own way. */
 public abstract class AgentOperations implements Operations {
+  private static final int UNAVAILABLE = 503;
+
   /** A request to the agent of {@code node}. */
   protected record Request(String method, NodeName node, String path, String body) {
     public Request {}
@@ -87,7 +89,10 @@ public abstract class AgentOperations implements Operations {
     }
   }
 
-  /** Any agent can do it, so one that does not respond is passed over. The leader's goes first. */
+  /**
+   * Any agent can do it, so one that does not respond or lacks the store is passed over. The
+   * leader's goes first.
+   */
   private Answer patchConfiguration(String body, Duration limit) {
     Iterator<NodeName> agents =
         Stream.concat(leader(limit).filter(nodes()::contains).stream(), nodes().stream())
@@ -96,7 +101,9 @@ public abstract class AgentOperations implements Operations {
     Answer answer;
     do {
       answer = send(new Request("PATCH", agents.next(), "/config", body), limit);
-    } while (answer instanceof Answer.None && agents.hasNext());
+    } while ((answer instanceof Answer.None
+            || (answer instanceof Answer.Http(int status, _) && status == UNAVAILABLE))
+        && agents.hasNext());
     return answer;
   }
 

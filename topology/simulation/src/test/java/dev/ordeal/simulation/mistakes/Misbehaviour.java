@@ -51,8 +51,15 @@ public enum Misbehaviour implements Decorator {
   TAKES_THE_END_OF_A_LEASE_FOR_THE_END_OF_ITS_LEADER,
   /** A replica competes for the leader key on an outdated timeline. */
   IGNORES_TIMELINES,
-  /** In quorum mode, commits may be confirmed by a standby alone that may not be promoted. */
+  /**
+   * In quorum mode, a standby that may not be promoted can confirm a commit alone, and no candidate
+   * fetches that commit from it.
+   */
   LETS_NOFAILOVER_STANDBYS_VOTE,
+  /** The candidate of a later switchover is elected despite its lag and maintenance mode. */
+  TAKES_A_SCHEDULED_SWITCHOVER_FOR_DUE,
+  /** After maintenance mode, a leader that was cut off meanwhile counts as stopped. */
+  TAKES_A_PAUSED_LEADER_FOR_FENCED,
   /** A new leader is promoted before it has removed the standbys from the key {@code sync}. */
   PROMOTES_BEFORE_THE_SYNC_KEY,
   /** The agent never sets {@code synchronous_standby_names}. */

@@ -35,6 +35,12 @@ final class MistakenPolicy {
             TakeoverDelay.objection(seen).filter(original.reason()::equals).isPresent()
                 ? raceAnyway(seen, original)
                 : original);
+    CHANGED_DECISIONS.put(
+        Misbehaviour.LETS_NOFAILOVER_STANDBYS_VOTE,
+        (_, original) ->
+            original.rule().equals("leader-race")
+                ? without(original, Action.Follow.class)
+                : original);
     CHANGED_DECISIONS.put(Misbehaviour.PROMOTES_BEFORE_THE_SYNC_KEY, MistakenPolicy::promoteAtOnce);
     CHANGED_DECISIONS.put(
         Misbehaviour.KEEPS_NAMES_FROM_THE_SERVER,
