@@ -11,6 +11,7 @@ import dev.ordeal.agent.policy.model.UnreadableKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether this node joins the leader race while the leader key is free. Pure.
@@ -99,15 +100,24 @@ public final class Election {
     return Optional.empty();
   }
 
-  /** A limit that cannot be checked is not met. */
+  /** A limit that cannot be checked is not met, unless all members are there to be compared. */
   private static Optional<String> unreadableKey(Observation seen) {
     return seen.store().unreadable().stream()
-        .filter(key -> isMissed(seen, key) && !seen.isForced(seen.me()))
+        .filter(key -> isMissed(seen, key) && !seen.isForced(seen.me()) && !allMembersAnswer(seen))
         .findFirst()
         .map(key ->
             "not allowed to promote: /"
                 + key.key()
                 + " in the DCS is invalid; delete that key, or request a failover to a candidate");
+  }
+
+  private static boolean allMembersAnswer(Observation seen) {
+    return seen.record().leader().isPresent()
+        && Stream.concat(
+                seen.record().leaderName().stream(), seen.record().members().keySet().stream())
+            .allMatch(name ->
+                name.equals(seen.me())
+                    || seen.answer(name).filter(PeerAnswer::isReplica).isPresent());
   }
 
   private static boolean isMissed(Observation seen, UnreadableKey key) {

@@ -6,6 +6,7 @@ import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousCommitSetting;
 import dev.ordeal.agent.policy.model.Tags;
+import dev.ordeal.agent.policy.model.UnreadableKey;
 import dev.ordeal.names.Lsn;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -79,8 +80,18 @@ public final class Eligibility {
         || seen.store()
             .status()
             .optime()
+            .or(() -> insteadOfStatus(seen))
             .filter(published -> published.minus(position.get()) > limit)
             .isPresent();
+  }
+
+  /** The position of the last leader, if the key {@code status} is invalid. */
+  private static Optional<Lsn> insteadOfStatus(Observation seen) {
+    return seen.record()
+        .leaderName()
+        .filter(_ -> seen.store().isUnreadable(UnreadableKey.STATUS))
+        .flatMap(seen::answer)
+        .flatMap(PeerAnswer::position);
   }
 
   /**
