@@ -54,7 +54,7 @@ public final class LogicalSlotUpkeep {
    * @param publish adds a slot's name to the key {@code status}
    */
   public void lead(StoreView store, Consumer<String> publish) {
-    fetched = Optional.empty();
+    discard();
     List<SQLException> failures = new ArrayList<>();
     try {
       LogicalSlots.LeaderPlan plan =
@@ -145,7 +145,7 @@ public final class LogicalSlotUpkeep {
             .filter(slot -> LogicalSlots.position(there.slots(), slot).isPresent())
             .toList();
     if (slots.isEmpty()) {
-      fetched = Optional.empty();
+      discard();
       return false;
     }
     if (fetched.filter(it -> it.timeline == there.timeline()).isEmpty()) {
@@ -163,6 +163,14 @@ public final class LogicalSlotUpkeep {
     }
     fetched = Optional.empty();
     return access.installAtNextStart();
+  }
+
+  /** Their WAL may take much space. */
+  private void discard() {
+    if (fetched.isPresent()) {
+      fetched = Optional.empty();
+      access.discard();
+    }
   }
 
   /** With a lower {@code wal_level}, a server that has logical slots refuses to start. */

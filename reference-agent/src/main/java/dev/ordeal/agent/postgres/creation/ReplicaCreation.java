@@ -21,8 +21,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -197,7 +200,7 @@ public final class ReplicaCreation {
         if (custom == null) {
           baseBackup(source, mayDelete);
         } else {
-          overwrite(mayDelete, () -> runCustomMethod(custom, source));
+          overwrite(mayDelete, Set.of(), () -> runCustomMethod(custom, source));
         }
         return;
       } catch (PortFailure e) {
@@ -219,12 +222,12 @@ public final class ReplicaCreation {
    * @param mayDelete false once the directory has been without data: what appears then is somebody
    *     else's
    */
-  private void overwrite(boolean mayDelete, Runnable copy) {
+  private void overwrite(boolean mayDelete, Set<Path> newFolders, Runnable copy) {
     PostgresTool.requireNotCanceled();
     if (!mayDelete) {
       directory.requireNoData();
     }
-    directory.beginCopy();
+    directory.beginCopy(newFolders);
     try {
       copy.run();
     } catch (PortFailure e) {
@@ -241,12 +244,19 @@ public final class ReplicaCreation {
     }
     String from = ConnectionStrings.text(source.get());
     requireReachable(from);
+    SortedSet<Path> tablespaces = new TreeSet<>();
     if (!hasOption("--tablespace")) {
       directory.requireOwnTablespaceLocations();
+      tablespaces.addAll(SourceTablespaces.absentHere(settings, source.get()));
     }
-    boolean stages = !hasOption("--waldir") && !hasOption("--tablespace") && staged.canMoveIn();
+    boolean stages =
+        !hasOption("--waldir")
+            && !hasOption("--tablespace")
+            && tablespaces.isEmpty()
+            && staged.canMoveIn();
     overwrite(
         mayDelete,
+        tablespaces,
         () -> {
           directory.empty();
           if (!stages) {
@@ -320,7 +330,7 @@ public final class ReplicaCreation {
     return options;
   }
 
-  private static Map<String, String> passwordOf(ServerSettings.User user) {
+  static Map<String, String> passwordOf(ServerSettings.User user) {
     return user.password().map(password -> Map.of("PGPASSWORD", password)).orElse(Map.of());
   }
 }

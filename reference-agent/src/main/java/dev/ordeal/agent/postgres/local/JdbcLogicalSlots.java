@@ -123,4 +123,9 @@ record JdbcLogicalSlots(ServerInstallation installation) implements LogicalSlotA
   public boolean installAtNextStart() {
     return installation.slotCopies().accept();
   }
+
+  @Override
+  public void discard() {
+    installation.slotCopies().forget();
+  }
 }

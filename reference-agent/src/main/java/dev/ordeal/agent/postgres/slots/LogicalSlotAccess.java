@@ -46,4 +46,7 @@ public interface LogicalSlotAccess {
 
   /** Lets the next start as a replica install the fetched slots; false if there are none. */
   boolean installAtNextStart();
+
+  /** Deletes the fetched slots. */
+  void discard();
 }

@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -151,13 +152,17 @@ public record DataDirectory(Path path) {
   /**
    * Marks the directory as unfinished, with its external folders: an interrupted copy may have
    * filled them before linking them.
+   *
+   * @param newFolders version directories of tablespaces that the copy will create
    */
-  public void beginCopy() {
+  public void beginCopy(Set<Path> newFolders) {
     unfinished().endIfObsolete();
     if (unfinished().writer() == UnfinishedCopyMark.Writer.UNKNOWN) {
       keepUnknownData();
     }
-    unfinished().begin("a copy", externalFolders());
+    SortedSet<Path> folders = externalFolders();
+    folders.addAll(newFolders);
+    unfinished().begin("a copy", folders);
   }
 
   /** Such data is neither safe to start nor safe to delete. */

@@ -254,6 +254,23 @@ final class ReplicaCreationTest {
     assertThat(restored).exists();
   }
 
+  @Test
+  void the_tablespace_of_an_interrupted_first_copy_does_not_prevent_the_next() throws IOException {
+    Path written = folder.resolve("space/PG_17_202406281");
+    Path existing = Files.createDirectories(folder.resolve("theirs/PG_17_202406281"));
+    directory.empty();
+    tool("pg_isready");
+    tool("psql", "echo " + written, "echo " + existing);
+    tool("pg_basebackup", "mkdir -p " + written, "exit 1");
+    assertThatThrownBy(() -> replicaCreation.copyFrom(Servers.member("node2", Map.of())))
+        .isInstanceOf(PortFailure.class);
+
+    tool("pg_basebackup", "test ! -e " + written);
+    replicaCreation.copyFrom(Servers.member("node2", Map.of()));
+
+    assertThat(existing).exists();
+  }
+
   /** pg_basebackup would refuse the location, but only after the data was deleted. */
   @Test
   void a_shared_tablespace_location_prevents_a_base_backup() throws IOException {

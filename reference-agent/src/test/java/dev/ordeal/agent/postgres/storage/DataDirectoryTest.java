@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,7 @@ class DataDirectoryTest {
   @Test
   void a_copy_creates_the_missing_parent_of_the_data_directory() {
     var deep = new DataDirectory(folder.resolve("17/main"));
-    deep.beginCopy();
+    deep.beginCopy(Set.of());
     deep.empty();
     assertThat(deep.path()).isEmptyDirectory();
   }
@@ -245,7 +246,7 @@ class DataDirectoryTest {
       throws IOException {
     Path other = Files.createDirectories(folder.resolve("space/PG_16_202307071"));
     DataDirectory data = withExternalFolders("space", "log");
-    data.beginCopy();
+    data.beginCopy(Set.of());
     data.empty();
     data.empty();
     assertThat(folder.resolve("space").toFile().list()).containsExactly("PG_16_202307071");
@@ -261,11 +262,11 @@ class DataDirectoryTest {
   void external_folders_of_an_interrupted_copy_are_emptied_before_they_are_linked()
       throws IOException {
     DataDirectory data = withExternalFolders("space", "log");
-    data.beginCopy();
+    data.beginCopy(Set.of());
     data.empty();
     Files.createFile(
         Files.createDirectory(folder.resolve("space/PG_17_202406281")).resolve("half"));
-    data.beginCopy();
+    data.beginCopy(Set.of());
     data.empty();
     assertThat(folder.resolve("space")).isEmptyDirectory();
   }

@@ -81,4 +81,9 @@ record SimulatedSlotAccess(
   public boolean installAtNextStart() {
     return server.data().logicalSlots().accept();
   }
+
+  @Override
+  public void discard() {
+    server.data().logicalSlots().discard();
+  }
 }

@@ -61,6 +61,10 @@ public final class SimulatedLogicalSlots {
     return accepted;
   }
 
+  public void discard() {
+    fetched.clear();
+  }
+
   public void install() {
     if (accepted) {
       fetched.forEach(slots::putIfAbsent);
