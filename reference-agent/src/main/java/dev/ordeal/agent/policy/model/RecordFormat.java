@@ -43,11 +43,12 @@ public final class RecordFormat {
     Map<String, Object> members = new LinkedHashMap<>();
     record
         .members()
-        .forEach((name, address) ->
-            members.put(
-                name,
-                new TreeMap<>(
-                    Map.of("api_url", address.apiUrl(), "conn_url", address.connectUrl()))));
+        .forEach((name, address) -> {
+          Map<String, Object> urls = new LinkedHashMap<>();
+          urls.put("api_url", address.apiUrl());
+          urls.put("conn_url", address.connectUrl());
+          members.put(name, urls);
+        });
     value.put("members", members);
     return value;
   }
