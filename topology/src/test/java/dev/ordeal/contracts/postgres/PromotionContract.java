@@ -72,6 +72,15 @@ public interface PromotionContract extends ServerFixture {
   }
 
   @Test
+  default void so_does_one_before_the_first_inspection() {
+    at(place -> {
+      Node two = Cluster.replicaLeftAlone(place);
+      two.anotherAgent().promote(3);
+      assertThat(two.postgres().inspect().wal().timeline()).contains(3);
+    });
+  }
+
+  @Test
   default void a_crash_right_after_a_promotion_undoes_nothing() {
     at(place -> {
       Node two = Cluster.replicaLeftAlone(place);

@@ -47,7 +47,7 @@ public final class ServerPromotion {
    */
   public void promote(int timeline) {
     int ownTimeline =
-        inspection.last().flatMap(server -> server.wal().timeline()).orElse(timeline - 1);
+        inspection.last().flatMap(server -> server.wal().timeline()).orElseGet(this::queryTimeline);
     parts.directory().releaseReserveIfFull();
     boolean skips = skipTimelines(ownTimeline, timeline);
     long starts = parts.state().starts();
@@ -69,6 +69,18 @@ public final class ServerPromotion {
       parts.configuration().write(false);
     } catch (PortFailure e) {
       throw new PortFailure.Unavailable("promoted, but " + e.getMessage(), e);
+    }
+  }
+
+  /** The last inspection has none if the server has been started since it last answered. */
+  private int queryTimeline() {
+    try {
+      return parts
+          .query(LocalQueries.Session.WORK)
+          .timeline()
+          .orElseThrow(() -> new SQLException("its timeline is unknown"));
+    } catch (SQLException e) {
+      throw new PortFailure.Unavailable("could not promote PostgreSQL: " + e.getMessage(), e);
     }
   }
 
