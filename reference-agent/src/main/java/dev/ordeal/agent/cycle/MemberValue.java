@@ -2,12 +2,14 @@ package dev.ordeal.agent.cycle;
 
 import static dev.ordeal.agent.policy.model.Comparables.max;
 
+import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.RecordFormat;
 import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.agent.policy.takeover.FastFailover;
 import dev.ordeal.names.Lsn;
@@ -31,13 +33,8 @@ final class MemberValue {
       boolean checkpointAfterPromote,
       Map<String, Map<String, String>> pendingRestart,
       Optional<NodeSnapshot.ScheduledRestart> scheduledRestart) {
-    Map<String, Object> value = new LinkedHashMap<>(addresses);
     Server server = seen.server();
-    value.put("state", server.state().text());
-    value.put("role", role.text());
-    value.put("version", MemberIdentity.CONTRACT_VERSION);
-    value.put("agent", MemberIdentity.AGENT);
-    value.put(Member.MARKS_NAME, true);
+    Map<String, Object> value = basic(addresses, server.state(), role, seen.settings());
     Map<String, Object> tags = SynchronousStandbyExit.tags(seen);
     if (!tags.isEmpty()) {
       value.put("tags", tags);
@@ -47,9 +44,7 @@ final class MemberValue {
       value.put("pending_restart_reason", pendingRestart);
     }
     scheduledRestart.ifPresent(restart -> value.put("scheduled_restart", restart.written()));
-    if (FastFailover.takesPart(seen.settings())) {
-      value.put(Member.FAST_FAILOVER, true);
-    }
+
     if (server.data().directory() == Server.DataDirectory.EMPTY) {
       value.put(Member.WITHOUT_DATA, true);
     }
@@ -64,6 +59,21 @@ final class MemberValue {
     }
     if (server.isRunning()) {
       positions(value, server, seen.settings().hasArchive());
+    }
+    return value;
+  }
+
+  /** The fields that every value has, also the last one of an agent that exits. */
+  static Map<String, Object> basic(
+      Map<String, String> addresses, ServerState state, MemberRole role, DynamicSettings settings) {
+    Map<String, Object> value = new LinkedHashMap<>(addresses);
+    value.put("state", state.text());
+    value.put("role", role.text());
+    value.put("version", MemberIdentity.CONTRACT_VERSION);
+    value.put("agent", MemberIdentity.AGENT);
+    value.put(Member.MARKS_NAME, true);
+    if (FastFailover.takesPart(settings)) {
+      value.put(Member.FAST_FAILOVER, true);
     }
     return value;
   }

@@ -2,19 +2,16 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.Job;
-import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.NameHolder;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.replication.SlotNames;
-import dev.ordeal.agent.policy.takeover.FastFailover;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -102,20 +99,15 @@ final class Shutdown {
   }
 
   private void writeMember(String me) {
-    Map<String, Object> value = new LinkedHashMap<>(parts.addresses());
+
     MemberRole role =
         switch (cycle.role().current()) {
           case PRIMARY -> MemberRole.DEMOTED;
           case STANDBY_LEADER -> MemberRole.REPLICA;
           default -> cycle.role().current();
         };
-    value.put("state", ServerState.STOPPED.text());
-    value.put("role", role.text());
-    value.put("version", MemberIdentity.CONTRACT_VERSION);
-    value.put("agent", MemberIdentity.AGENT);
-    if (FastFailover.takesPart(settings)) {
-      value.put(Member.FAST_FAILOVER, true);
-    }
+    Map<String, Object> value =
+        MemberValue.basic(parts.addresses(), ServerState.STOPPED, role, settings);
     keeper.view().id().ifPresent(lease -> parts.dcs().writeMember(me, value, lease));
   }
 }
