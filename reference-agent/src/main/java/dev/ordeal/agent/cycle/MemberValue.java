@@ -35,6 +35,12 @@ final class MemberValue {
       Optional<NodeSnapshot.ScheduledRestart> scheduledRestart) {
     Server server = seen.server();
     Map<String, Object> value = basic(addresses, server.state(), role, seen.settings());
+    if (seen.isNamedLeader()
+        && !server.isRunning()
+        && seen.store().member(seen.me()).filter(before -> !before.marksName()).isPresent()) {
+      // The standbys must keep their plain names until this agent can list the marked ones.
+      value.remove(Member.MARKS_NAME);
+    }
     Map<String, Object> tags = SynchronousStandbyExit.tags(seen);
     if (!tags.isEmpty()) {
       value.put("tags", tags);

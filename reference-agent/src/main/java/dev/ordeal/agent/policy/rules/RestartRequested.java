@@ -8,7 +8,10 @@ import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
+import dev.ordeal.agent.policy.synchronous.SynchronousSteps;
 import dev.ordeal.agent.policy.takeover.Suspicion;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -28,7 +31,12 @@ final class RestartRequested extends Rule {
       return Optional.empty();
     }
     if (!SynchronousStandbyExit.waits(seen)) {
-      return decide("restart in progress", restart(seen));
+      Action.Restart restart = restart(seen);
+      List<Action> actions =
+          new ArrayList<>(
+              restart.primary() ? SynchronousSteps.beforeStartAsPrimary(seen) : List.of());
+      actions.add(restart);
+      return decide("restart in progress", actions);
     }
     return Suspicion.exists(seen)
         ? Optional.empty()
@@ -48,7 +56,7 @@ final class RestartRequested extends Rule {
             && seen.settings().paused();
   }
 
-  private static Action restart(Observation seen) {
+  private static Action.Restart restart(Observation seen) {
     Server server = seen.server();
     if (server.isRunning()) {
       // The observed upstream may be from before a vote.

@@ -50,7 +50,10 @@ final class ServerStarting extends Rule {
         .filter(_ -> seen.isNamedLeader() && !seen.settings().paused());
   }
 
-  /** A server that refuses the agent's login, and does so promptly, has started. */
+  /**
+   * A server that refuses the agent's login, and does so promptly, has started. With synchronous
+   * replication it cannot stay, since nobody would replace a failed standby.
+   */
   private static boolean exceedsStartTimeout(Observation seen) {
     Duration timeout =
         seen.job()
@@ -58,7 +61,9 @@ final class ServerStarting extends Rule {
             .orElse(seen.settings().failover().primaryStartTimeout());
     return seen.isNamedLeader()
         && !seen.settings().paused()
-        && !(seen.server().acceptsWrites() && seen.fromServer().silentSince().queries().isEmpty())
+        && !(seen.server().acceptsWrites()
+            && !seen.settings().isSynchronous()
+            && seen.fromServer().silentSince().queries().isEmpty())
         && seen.memory()
             .server()
             .startedAt()

@@ -3,9 +3,11 @@ package dev.ordeal.agent.policy.synchronous;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.AgentMemory;
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.SyncState;
+import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +33,19 @@ public final class SynchronousSteps {
     }
     return List.of(
         new Action.WriteSync(SynchronousPlanner.keyForPromotion(seen)), namesBeforePromotion(seen));
+  }
+
+  /**
+   * The names of a server that does not answer may be unknown to this agent. It must not commit
+   * alone while the key lists standbys, so its commits wait until {@link #next} has chosen them
+   * again.
+   */
+  public static List<Action> beforeStartAsPrimary(Observation seen) {
+    boolean mustWait =
+        seen.settings().synchronous().strict() || !seen.lastSync().standbys().isEmpty();
+    return seen.settings().isSynchronous() && mustWait && !seen.server().isRunning()
+        ? List.of(new Action.SetSynchronousNames(SynchronousNames.NO_STANDBY.toString()))
+        : List.of();
   }
 
   /** Usually the standby has these names already. */
@@ -79,7 +94,7 @@ public final class SynchronousSteps {
       // A key that is right for the present names may be wrong for those about to take effect.
       return List.of(new Action.SetSynchronousNames(pending.get()));
     }
-    if (ExpectedStandbys.areAwaited(seen)) {
+    if (ExpectedStandbys.areAwaited(seen) || isRenamingAwaited(seen)) {
       return List.of();
     }
     List<Action> writes = new ArrayList<>(SynchronousPlanner.next(seen));
@@ -87,6 +102,24 @@ public final class SynchronousSteps {
       writes.add(new Action.WakeUp());
     }
     return writes;
+  }
+
+  /**
+   * Whether a standby still confirms commits under the plain name that Patroni or an earlier
+   * release has listed. It reconnects with its marked name in its next cycle.
+   */
+  private static boolean isRenamingAwaited(Observation seen) {
+    Server.Replication replication = seen.server().replication();
+    Moment since = seen.memory().synchronous().primarySince().orElse(seen.now());
+    return seen.now().isBefore(since.plus(seen.settings().timing().loopWait().multipliedBy(2)))
+        && replication.standbys().stream()
+            .filter(standby ->
+                standby.isStreaming()
+                    && SynchronousNames.parse(replication.synchronousNames())
+                        .standbys()
+                        .contains(standby.name()))
+            .anyMatch(standby ->
+                seen.store().member(standby.name()).filter(Member::marksName).isPresent());
   }
 
   /** What the leader has been waiting for, if a reload takes unusually long. */
