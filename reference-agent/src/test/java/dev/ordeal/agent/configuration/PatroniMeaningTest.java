@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,8 +49,7 @@ class PatroniMeaningTest {
             .replicaMethods()
             .custom()
             .get("mine");
-    assertThat(method).isNotNull();
-    assertThat(String.join(" ", method.commandLine(List.of("--scope=x"))))
+    assertThat(String.join(" ", Objects.requireNonNull(method).commandLine(List.of("--scope=x"))))
         .isEqualTo(("copy " + arguments).strip());
   }
 

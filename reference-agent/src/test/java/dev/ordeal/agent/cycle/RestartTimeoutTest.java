@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -69,7 +70,7 @@ class RestartTimeoutTest {
                       switch (method) {
                         case "inspect" -> server.get();
                         case "stop" -> {
-                          if (!server.get().isRunning()) {
+                          if (!Objects.requireNonNull(server.get()).isRunning()) {
                             stops.put(world.monotonic());
                           }
                           yield true;

@@ -32,7 +32,12 @@ class AgentOperationsTest {
 
   @Test
   void a_refusal_is_final() {
-    assertThat(reconfigure(Map.of("node1", 200, "node2", 503))).isEqualTo("503 node2");
+    assertThat(reconfigure(Map.of("node1", 200, "node2", 403))).isEqualTo("403 node2");
+  }
+
+  @Test
+  void an_agent_without_the_store_is_passed_over() {
+    assertThat(reconfigure(Map.of("node1", 200, "node2", 503))).isEqualTo("200 node1");
   }
 
   @Test
