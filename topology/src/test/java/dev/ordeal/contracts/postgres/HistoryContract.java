@@ -51,6 +51,7 @@ interface HistoryContract extends ServerFixture {
       Files.writeString(Files.createDirectory(archive).resolve("00000002.history"), PLACEHOLDER);
 
       two.postgres().rewind(place.three().upstream());
+      two.postgres().startAsReplica(Optional.of(place.three().upstream()), LIMIT);
 
       place.until(() -> Files.notExists(two.data().resolveSibling("two.unarchived")));
       assertThat(archive.resolve("000000020000000000000001")).exists();
