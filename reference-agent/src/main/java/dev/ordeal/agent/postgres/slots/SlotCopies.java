@@ -38,6 +38,8 @@ public final class SlotCopies {
   /** Offset of {@code restart_lsn} in PostgreSQL's {@code ReplicationSlotOnDisk}. */
   private static final int RESTART_AT = 96;
 
+  private static final int MOST_ROUNDS = 5;
+
   /** The leader's data directory; paths are relative to it. */
   public interface Source {
     List<String> list(String folder) throws SQLException;
@@ -70,20 +72,7 @@ public final class SlotCopies {
     long attempt = discard();
     try {
       Files.createDirectory(staging, FileTree.PRIVATE);
-      List<Lsn> restarts = new ArrayList<>();
-      for (String name : names) {
-        byte[] state = Files.readAllBytes(require(leader, SLOTS + "/" + name + "/state"));
-        restarts.add(
-            new Lsn(ByteBuffer.wrap(state).order(ByteOrder.nativeOrder()).getLong(RESTART_AT)));
-      }
-      for (String folder : DECODING) {
-        for (String file : leader.list(folder)) {
-          if (!file.endsWith(".tmp")) {
-            stage(leader, folder + "/" + file);
-          }
-        }
-      }
-      Lsn restart = Collections.min(restarts);
+      Lsn restart = Collections.min(fetchSlots(leader, names));
       fetchWal(leader, directory.segmentsBetween(leader.list(WAL), restart, replayed));
       hold(attempt, new Fetched(restart, Collections.max(List.of(restart, replayed))));
     } catch (IOException e) {
@@ -91,6 +80,40 @@ public final class SlotCopies {
     } finally {
       removeUnlessHeld();
     }
+  }
+
+  /**
+   * Returns the {@code restart_lsn} of each slot. The leader may remove the snapshot and mappings
+   * of a position once the slot has left it, so no slot may do that while they are fetched.
+   */
+  private List<Lsn> fetchSlots(Source leader, List<String> names) throws SQLException, IOException {
+    List<Lsn> before = fetchStates(leader, names);
+    for (int round = 0; round < MOST_ROUNDS; round++) {
+      for (String folder : DECODING) {
+        for (String file : leader.list(folder)) {
+          if (!file.endsWith(".tmp")) {
+            stage(leader, folder + "/" + file);
+          }
+        }
+      }
+      List<Lsn> after = fetchStates(leader, names);
+      if (after.equals(before)) {
+        return after;
+      }
+      before = after;
+    }
+    throw new IOException("they advance faster than their snapshots can be fetched");
+  }
+
+  private List<Lsn> fetchStates(Source leader, List<String> names)
+      throws SQLException, IOException {
+    List<Lsn> restarts = new ArrayList<>();
+    for (String name : names) {
+      byte[] state = Files.readAllBytes(require(leader, SLOTS + "/" + name + "/state"));
+      restarts.add(
+          new Lsn(ByteBuffer.wrap(state).order(ByteOrder.nativeOrder()).getLong(RESTART_AT)));
+    }
+    return restarts;
   }
 
   /** Also those that exist here: the restart that installs the slots may remove them. */

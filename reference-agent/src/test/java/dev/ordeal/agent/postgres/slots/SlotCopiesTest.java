@@ -81,6 +81,37 @@ final class SlotCopiesTest {
   }
 
   @Test
+  void a_slot_that_advances_during_the_fetch_comes_with_its_new_snapshot()
+      throws SQLException, IOException {
+    String state = "pg_replslot/feed/state";
+    String newer = "pg_logical/snapshots/0-300028.snap";
+    var advancing =
+        new SlotCopies.Source() {
+          @Override
+          public List<String> list(String folder) {
+            return leader.list(folder);
+          }
+
+          @Override
+          public boolean copy(String file, Path target) throws IOException {
+            if (file.equals(SNAPSHOT)) {
+              leader.files().remove(SNAPSHOT);
+              leader.files().put(newer, new byte[] {8});
+              leader.files().putAll(LeaderFiles.withSlot("feed", 3 * SEGMENT + 40).files());
+            }
+            return leader.copy(file, target);
+          }
+        };
+
+    copies.fetch(advancing, List.of("feed"), new Lsn(4 * SEGMENT + 8));
+    copies.accept();
+    copies.install();
+
+    assertThat(Files.readAllBytes(data.resolve(state))).isEqualTo(leader.files().get(state));
+    assertThat(data.resolve(newer)).exists();
+  }
+
+  @Test
   void a_failed_fetch_leaves_nothing() {
     leader.files().remove("pg_replslot/feed/state");
 
