@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * Holds if the consumer of a logical slot has skipped at most {@code atMost} appends. An append was
  * skipped if it was sent after the consumer's first read, was acknowledged, is present at the end
- * and was not received, although the consumer has received a present one that was sent later. A
- * consumer that gets errors instead, as from a missing slot, skips nothing.
+ * and was not received, although the consumer has received a present one that was sent later, or
+ * its last read began later and found nothing. A consumer that gets errors instead, as from a
+ * missing slot, skips nothing.
  *
  * <p>Inconclusive if the consumer received no such append, or the final rows are missing.
  */
@@ -58,7 +60,12 @@ public record ChangesSkipped(long atMost) implements Check {
     Predicate<Event.ClientOperation> isReceived = received(run);
     List<Event.ClientOperation> present = acknowledged.stream().filter(held.get()::has).toList();
     List<Event.ClientOperation> received = present.stream().filter(isReceived).toList();
-    long reachedNs = received.stream().mapToLong(Event.ClientOperation::sentNs).max().orElse(0);
+    long reachedNs =
+        LongStream.concat(
+                received.stream().mapToLong(Event.ClientOperation::sentNs),
+                run.evidence().of(Event.ConsumerIdle.class).mapToLong(Event.ConsumerIdle::askedNs))
+            .max()
+            .orElse(0);
     List<Event.ClientOperation> skipped =
         present.stream().filter(isReceived.negate()).filter(o -> o.atNs() < reachedNs).toList();
     if (received.isEmpty()) {

@@ -399,6 +399,14 @@ public sealed interface Event {
   @Internal
   record ConsumerState(long atNs, String slot, Optional<String> error) implements Event {}
 
+  /**
+   * The last read of the consumer of a slot has reached the end of the WAL without an append.
+   *
+   * @param askedNs when that read began
+   */
+  @Internal
+  record ConsumerIdle(long atNs, String slot, long askedNs) implements Event {}
+
   /** The numbers of {@code writer} that the consumer of a slot has received during the run. */
   @Internal
   record ChangesReceived(long atNs, String slot, String writer, List<Range> numbers)

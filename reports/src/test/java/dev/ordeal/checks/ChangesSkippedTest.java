@@ -28,6 +28,18 @@ class ChangesSkippedTest {
   }
 
   @Test
+  void writes_before_a_last_read_that_found_nothing_are_skipped() {
+    Runs.fails(NONE, idleAt(19_900, new Range(0, 9_990)), "slot feed", "skipped");
+    Runs.passes(NONE, idleAt(13_000, new Range(0, 9_990)));
+    Runs.passes(NONE, idleAt(19_900, new Range(0, 19_990)));
+  }
+
+  private static EvidenceBuilder idleAt(long askedMs, Range received) {
+    return consuming(Runs.failover(), 0, received)
+        .add(new Event.ConsumerIdle(19_990 * MS, "feed", askedMs * MS));
+  }
+
+  @Test
   void lost_unread_and_earlier_writes_are_not_skipped() {
     Runs.passes(
         NONE, consuming(Runs.withoutRows().rows(19_990, "node2", "w1", WITH_GAP), 0, WITH_GAP));

@@ -96,6 +96,7 @@ class EventCodecTest {
           new Event.ApplicationRows(18, List.of(new Range(1, 9)), List.of(4L)),
           new Event.CommandEnded(18, 17, "node1", "true", Optional.of(0), ""),
           new Event.ConsumerState(18, "feed", Optional.of("42704")),
+          new Event.ConsumerIdle(18, "feed", 17),
           new Event.ChangesReceived(18, "feed", "w1", List.of(new Range(1, 9))),
           new Event.RunEnded(19, true, "done"));
 

@@ -134,6 +134,7 @@ final class Masking {
           Event.ClientAddress _,
           Event.IdleClients _,
           Event.ConsumerState _,
+          Event.ConsumerIdle _,
           Event.ChangesReceived _,
           Event.ClientInterrupted _,
           Event.ApplicationRows _ ->

@@ -31,6 +31,10 @@ final class SlotConsumer {
   private final ConsumerPlan plan;
   private final SortedMap<String, SortedSet<Long>> received = new TreeMap<>();
   private Optional<Event.ConsumerState> last = Optional.empty();
+
+  /** The start of the last read, if it has found no append. */
+  private Optional<Long> idleNs = Optional.empty();
+
   private boolean stopped;
   private volatile boolean hasRead;
 
@@ -49,8 +53,12 @@ final class SlotConsumer {
     while (true) {
       try (ChangeStream stream = sessions.openChangeStream(plan.slot(), LOGIN_LIMIT)) {
         while (true) {
+          long askedNs = recorder.nowNs();
           ChangeStream.Batch batch = stream.read(READ_LIMIT);
           take(batch.appends(), Optional.empty());
+          if (batch.complete() && batch.appends().isEmpty()) {
+            idleAt(askedNs);
+          }
           hasRead = true;
           if (batch.end().isPresent()) {
             stream.confirm(batch.end().get(), READ_LIMIT);
@@ -65,6 +73,7 @@ final class SlotConsumer {
   }
 
   private synchronized void take(List<ChangeStream.Append> appends, Optional<String> error) {
+    idleNs = Optional.empty();
     appends.forEach(
         row -> received.computeIfAbsent(row.writer(), _ -> new TreeSet<>()).add(row.number()));
     if (!stopped && last.filter(state -> state.error().equals(error)).isEmpty()) {
@@ -73,9 +82,15 @@ final class SlotConsumer {
     }
   }
 
+  private synchronized void idleAt(long askedNs) {
+    idleNs = Optional.of(askedNs);
+  }
+
   /** Records what was received; nothing is recorded afterwards. */
   synchronized void stop() {
     stopped = true;
+    idleNs.ifPresent(
+        askedNs -> recorder.record(new Event.ConsumerIdle(recorder.nowNs(), plan.slot(), askedNs)));
     received.forEach((writer, numbers) ->
         recorder.record(
             new Event.ChangesReceived(

@@ -16,8 +16,12 @@ import java.util.regex.Pattern;
 
 /** Reads a slot with the SQL functions of logical decoding. */
 record JdbcChangeStream(Connection connection, String slot) implements ChangeStream {
+  private static final int MOST_ROWS = 50_000;
   private static final String READ =
-      "select lsn::text, data from pg_logical_slot_peek_changes(?, null, 50000)"
+      "select lsn::text, data, ordinality"
+          + " from pg_logical_slot_peek_changes(?, null, "
+          + MOST_ROWS
+          + ") with ordinality"
           + " where data like 'COMMIT%' or data like 'table %append: INSERT:%'";
   private static final Pattern APPEND =
       Pattern.compile("writer\\[text]:'([^']*)' number\\[bigint]:(\\d+)");
@@ -34,11 +38,13 @@ record JdbcChangeStream(Connection connection, String slot) implements ChangeStr
   public Batch read(Duration limit) throws SessionFailure {
     List<Append> appends = new ArrayList<>();
     Optional<Lsn> end = Optional.empty();
+    long decoded = 0;
     try (var _ = JdbcDeadlines.after(limit, connection);
         PreparedStatement statement = connection.prepareStatement(READ)) {
       statement.setString(1, slot);
       try (ResultSet rows = statement.executeQuery()) {
         while (rows.next()) {
+          decoded = rows.getLong(3);
           Matcher row = APPEND.matcher(rows.getString(2));
           if (row.find()) {
             appends.add(new ChangeStream.Append(row.group(1), Long.parseLong(row.group(2))));
@@ -50,7 +56,7 @@ record JdbcChangeStream(Connection connection, String slot) implements ChangeStr
     } catch (SQLException e) {
       throw failure(e);
     }
-    return new Batch(appends, end);
+    return new Batch(appends, end, decoded < MOST_ROWS);
   }
 
   @Override

@@ -14,8 +14,9 @@ public interface ChangeStream extends AutoCloseable {
    * Changes in the order of their commits.
    *
    * @param end the WAL position after the last transaction; empty if there was none
+   * @param complete false if the size of a batch has ended it before the end of the WAL
    */
-  record Batch(List<Append> appends, Optional<Lsn> end) {}
+  record Batch(List<Append> appends, Optional<Lsn> end, boolean complete) {}
 
   /** The next changes that have not been confirmed. */
   Batch read(Duration limit) throws SessionFailure;

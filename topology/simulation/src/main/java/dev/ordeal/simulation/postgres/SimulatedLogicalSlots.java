@@ -103,7 +103,7 @@ public final class SimulatedLogicalSlots {
         appends.add(new ChangeStream.Append(writer, number));
       }
     }
-    return new QueryResult.Changes(new ChangeStream.Batch(appends, end));
+    return new QueryResult.Changes(new ChangeStream.Batch(appends, end, true));
   }
 
   /** Their rows in {@code pg_replication_slots}. */
