@@ -112,6 +112,11 @@ public final class KnownParameters {
         .orElse("");
   }
 
+  /** The major version in the output of {@code postgres --version}. */
+  public static Optional<Integer> majorVersionIn(String version) {
+    return VERSION.matcher(version).results().findFirst().map(it -> Integer.valueOf(it.group(1)));
+  }
+
   private static String inUnit(ParameterRule rule) {
     return rule.unit().isEmpty() ? "" : " (" + rule.unit() + ")";
   }

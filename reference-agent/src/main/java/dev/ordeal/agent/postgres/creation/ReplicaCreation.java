@@ -10,6 +10,7 @@ import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.RemotePrimary;
 import dev.ordeal.agent.postgres.configuration.ServerConfiguration;
 import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.process.InstalledServer;
 import dev.ordeal.agent.postgres.process.PostgresTool;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.process.ServerStateTracker;
@@ -196,6 +197,7 @@ public final class ReplicaCreation {
     for (String method : methods) {
       PostgresTool.requireNotCanceled();
       try {
+        directory.markRestoredTablespaces(new InstalledServer(settings)::majorVersion);
         CustomMethod custom = settings.replicaMethods().custom().get(method);
         if (custom == null) {
           baseBackup(source, mayDelete);
@@ -249,25 +251,14 @@ public final class ReplicaCreation {
       directory.requireOwnTablespaceLocations();
       tablespaces.addAll(SourceTablespaces.absentHere(settings, source.get()));
     }
-    boolean stages =
-        !hasOption("--waldir")
-            && !hasOption("--tablespace")
-            && tablespaces.isEmpty()
-            && staged.canMoveIn();
-    overwrite(
-        mayDelete,
-        tablespaces,
-        () -> {
-          directory.empty();
-          if (!stages) {
-            baseBackup(from, directory.path());
-          }
-        });
-    if (stages) {
+    overwrite(mayDelete, tablespaces, directory::empty);
+    if (!hasOption("--waldir") && !hasOption("--tablespace") && staged.canMoveIn()) {
       // Whatever appears in the directory from now on is somebody else's, such as a restored
       // backup.
       directory.unfinished().end();
       staged.fill(target -> baseBackup(from, target));
+    } else {
+      overwrite(false, tablespaces, () -> baseBackup(from, directory.path()));
     }
   }
 

@@ -43,6 +43,13 @@ public final class InstalledServer {
     return known;
   }
 
+  /** Refused if the program cannot run. */
+  public int majorVersion() {
+    String version = print("--version");
+    return KnownParameters.majorVersionIn(version)
+        .orElseThrow(() -> new PortFailure.Refused("unrecognized server version: " + version));
+  }
+
   private String print(String option) {
     return PostgresTool.runOrFail(settings.command("postgres", option), Map.of(), LIMIT);
   }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -163,6 +164,26 @@ public record DataDirectory(Path path) {
     SortedSet<Path> folders = externalFolders();
     folders.addAll(newFolders);
     unfinished().begin("a copy", folders);
+  }
+
+  /**
+   * Adds the tablespaces of an interrupted restore to its mark: pgBackRest creates and links them
+   * before {@code PG_VERSION}, which otherwise tells whose they are.
+   *
+   * @param majorVersion that of the installed server
+   */
+  public void markRestoredTablespaces(IntSupplier majorVersion) {
+    try {
+      var linked = new LinkedFolders(path);
+      if (unfinished().writer() == UnfinishedCopyMark.Writer.AGENT
+          && linked.version().isEmpty()
+          && !linked.foreign().isEmpty()) {
+        beginCopy(linked.owned(Integer.toString(majorVersion.getAsInt())));
+        unfinished().interrupted();
+      }
+    } catch (IOException e) {
+      throw FileFailure.of("read the tablespaces of " + path, e);
+    }
   }
 
   /** Such data is neither safe to start nor safe to delete. */

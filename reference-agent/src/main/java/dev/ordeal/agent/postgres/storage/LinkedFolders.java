@@ -35,10 +35,15 @@ record LinkedFolders(Path dataDirectory) {
 
   /** The folders that belong to this cluster alone: its version directories and its WAL. */
   SortedSet<Path> owned() throws IOException {
+    return owned(version());
+  }
+
+  /** As {@link #owned()}, for a cluster of this major version. */
+  SortedSet<Path> owned(String version) throws IOException {
     SortedSet<Path> owned = new TreeSet<>();
     for (var linked : find().entrySet()) {
       Path folder = linked.getValue();
-      owned.addAll(isWal(linked.getKey()) ? List.of(folder) : ownedIn(folder));
+      owned.addAll(isWal(linked.getKey()) ? List.of(folder) : ownedIn(folder, version));
     }
     return owned;
   }
@@ -61,11 +66,11 @@ record LinkedFolders(Path dataDirectory) {
       Path folder = linked.getValue();
       Path failed = folder.resolveSibling(folder.getFileName() + ".failed");
       FileTree.delete(failed);
-      if (isWal(linked.getKey()) || children(folder).equals(ownedIn(folder))) {
+      if (isWal(linked.getKey()) || children(folder).equals(ownedIn(folder, version()))) {
         Files.move(folder, failed);
       } else {
         Files.createDirectory(failed, FileTree.PRIVATE);
-        for (Path own : ownedIn(folder)) {
+        for (Path own : ownedIn(folder, version())) {
           Files.move(own, failed.resolve(folder.relativize(own)));
         }
       }
@@ -82,13 +87,15 @@ record LinkedFolders(Path dataDirectory) {
     return link.endsWith("pg_wal");
   }
 
-  /** None if the version of the cluster is unknown. */
-  private List<Path> ownedIn(Path location) throws IOException {
-    Path version = dataDirectory.resolve("PG_VERSION");
-    if (Files.notExists(version)) {
-      return List.of();
-    }
-    String prefix = "PG_" + Files.readString(version).strip() + "_";
+  /** The major version of the cluster; empty if it is unknown. */
+  String version() throws IOException {
+    Path file = dataDirectory.resolve("PG_VERSION");
+    return Files.notExists(file) ? "" : Files.readString(file).strip();
+  }
+
+  /** None if the version is unknown. */
+  private static List<Path> ownedIn(Path location, String version) throws IOException {
+    String prefix = "PG_" + version + "_";
     return children(location).stream()
         .filter(it -> isVersionDirectory(it) && String.valueOf(it.getFileName()).startsWith(prefix))
         .toList();

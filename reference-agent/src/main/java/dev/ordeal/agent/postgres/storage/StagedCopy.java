@@ -42,15 +42,23 @@ public final class StagedCopy {
     this.configured = dataDirectory;
   }
 
-  /** Whether one renaming moves all of the data. */
+  /**
+   * Whether {@link #fill} is possible. Tries the same renaming with an empty folder, which fails if
+   * the data directory is a mount point or its parent is not writable.
+   */
   public boolean canMoveIn() {
     try {
-      Path data = data();
-      return new DataDirectory(data).externalFolders().isEmpty()
-          && (Files.notExists(data)
-              || Files.getFileStore(data).equals(Files.getFileStore(data.resolveSibling("."))));
+      if (!new DataDirectory(configured).externalFolders().isEmpty()) {
+        return false;
+      }
+      Path probe = Files.createDirectories(staging().resolve("probe"), FileTree.PRIVATE);
+      Files.move(probe, data(), StandardCopyOption.ATOMIC_MOVE);
+      return true;
     } catch (IOException e) {
+      LOG.info("cannot create a copy beside {}: {}", configured, e.toString());
       return false;
+    } finally {
+      removeLeftovers();
     }
   }
 

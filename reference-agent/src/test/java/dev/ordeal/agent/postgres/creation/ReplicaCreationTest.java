@@ -271,6 +271,58 @@ final class ReplicaCreationTest {
     assertThat(existing).exists();
   }
 
+  /** The name of the staging folder would be too long; permissions do not stop root. */
+  @Test
+  void a_copy_that_cannot_be_staged_is_made_in_place() throws IOException {
+    Path disk = Files.move(directory.path(), folder.resolve("d".repeat(244)));
+    Files.createSymbolicLink(directory.path(), disk);
+    tool("pg_isready");
+    tool(
+        "pg_basebackup", "cd \"${1#--pgdata=}\"; mkdir global; touch PG_VERSION global/pg_control");
+
+    replicaCreation.copyFrom(Servers.member("node2", Map.of()));
+
+    assertThat(directory.state()).isEqualTo(Server.DataDirectory.VALID);
+    assertThat(disk.resolve("PG_VERSION")).isEmptyFile();
+  }
+
+  /** pgBackRest creates the tablespaces and their links before {@code PG_VERSION}. */
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void the_tablespace_of_an_interrupted_restore_prevents_no_method(boolean fallsBack)
+      throws IOException {
+    Path written = folder.resolve("space/PG_17_202406281");
+    Path links = directory.path().resolve("pg_tblspc");
+    Path other = folder.resolve("space/PG_16_202307071");
+    if (!fallsBack) {
+      Files.createDirectories(other);
+    }
+    tool("postgres", "echo 'postgres (PostgreSQL) 17.2'");
+    tool("pg_isready");
+    tool("pg_basebackup", "test ! -e " + written);
+    tool(
+        "half",
+        "test -e " + written + " && exit 1",
+        "test -e " + folder.resolve("tried") + " && exit 0",
+        "mkdir -p " + written + " " + links + " " + folder.resolve("tried"),
+        "ln -s " + folder.resolve("space") + " " + links.resolve("16385"),
+        "exit 1");
+    String half = folder.resolve("bin/half").toString();
+    var method =
+        new CustomMethod("half", half, true, false, false, false, new TreeMap<>(), List.of());
+
+    ReplicaCreation creation = replicaCreationWith(method);
+    Member source = Servers.member("node2", Map.of());
+
+    if (!fallsBack) {
+      assertThatThrownBy(() -> creation.copyFrom(source)).hasMessageContaining(other.toString());
+    }
+    creation.copyFrom(source);
+
+    assertThat(written).doesNotExist();
+    assertThat(Files.exists(other)).isEqualTo(!fallsBack);
+  }
+
   /** pg_basebackup would refuse the location, but only after the data was deleted. */
   @Test
   void a_shared_tablespace_location_prevents_a_base_backup() throws IOException {
