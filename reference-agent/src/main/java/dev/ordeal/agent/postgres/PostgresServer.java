@@ -88,7 +88,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     this.serverStop = operations.stop();
     this.tools = tools.apply(operations);
     this.streaming = new ReplicaStreaming(parts, reload, inspection);
-    this.promotion = new ServerPromotion(operations);
+    this.promotion = new ServerPromotion(operations, this.tools.archive());
     this.histories = new HistoryArchiving(parts, this.tools.archive());
     this.checkpoint = new ServerCheckpoint(parts);
     this.slots = new SlotUpkeep(parts, inspection);

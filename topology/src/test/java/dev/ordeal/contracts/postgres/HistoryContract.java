@@ -37,6 +37,52 @@ interface HistoryContract extends ServerFixture {
   }
 
   @Test
+  default void archived_copies_of_all_queued_history_files_do_not_hold_up_the_archiver() {
+    at(place -> {
+      Cluster.primaryOfTwo(place).kill();
+      RealNode three = (RealNode) place.three();
+      Path archive = Files.createDirectory(archiveOf(three));
+      Files.writeString(archive.resolve("00000002.history"), "1\t0/1000000\towner\n");
+      Files.writeString(archive.resolve("00000003.history"), "1\t0/1000000\tearlier\n");
+      restart(three, strictlyArchiving(place, archive));
+
+      three.postgres().promote(3);
+      three.postgres().inspect();
+
+      three.run("SELECT pg_switch_wal()");
+      Cluster.writes(three, 1);
+      three.run("SELECT pg_switch_wal()");
+      place.until(() -> Files.exists(archive.resolve("000000030000000000000002")));
+      assertThat(archive.resolve("000000030000000000000001")).exists();
+    });
+  }
+
+  /** A primary that had skipped timeline 2 has archived the placeholder, and nothing else. */
+  @Test
+  default void archived_copies_without_entries_do_not_shorten_the_history_of_a_promotion() {
+    at(place -> {
+      Cluster.primaryOfTwo(place).postgres().stop(StopMode.FAST, LIMIT);
+      Node two = place.two();
+      RealNode three = (RealNode) place.three();
+      restart(three, place.archiving());
+      two.postgres().promote(2);
+      three.postgres().follow(Optional.of(two.upstream()));
+      Cluster.writes(two, 1);
+      Cluster.catchesUp(place, three, two);
+      two.kill();
+      Files.writeString(archiveOf(three).resolve("00000002.history"), PLACEHOLDER);
+
+      three.postgres().beforePromotion();
+      three.postgres().promote(4);
+
+      assertThat(three.postgres().timelineHistory())
+          .extracting(HistoryLine::timeline)
+          .containsExactly(1, 2);
+      assertThat(three.rows()).containsExactly(1L);
+    });
+  }
+
+  @Test
   default void a_former_primary_gives_up_a_history_file_that_the_archive_refuses() {
     at(place -> {
       Cluster.primaryOfTwo(place).kill();

@@ -26,6 +26,7 @@ import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -117,6 +118,64 @@ final class SimulatedPostgresTest implements PostgresContract {
             assertThat(world.monotonic().since(begin)).isLessThan(LIMIT);
           });
     }
+  }
+
+  /** The real server would copy the placeholder; see {@code HistoryContract}. */
+  @Test
+  void a_standby_is_restarted_for_its_promotion_if_the_archive_has_a_placeholder_of_its_timeline() {
+    SimulatedWorld.run(
+        7,
+        SimulationLimits.USUAL,
+        world -> {
+          var nodes = new SimulatedNodes(world);
+          Postgres three = standbyOnSecondTimeline(nodes);
+          var before = three.process();
+          three.beforePromotion();
+          assertThat(three.process()).isEqualTo(before);
+
+          nodes.archive.put(WalChain.historyName(2), "# no entries\n");
+          three.beforePromotion();
+
+          assertThat(three.process()).isPresent().isNotEqualTo(before);
+        });
+  }
+
+  /** The archive has other versions of the history files, and there is no restore_command. */
+  @Test
+  void segments_are_archived_although_the_archive_refuses_the_history_of_the_primary() {
+    SimulatedWorld.run(
+        7,
+        SimulationLimits.USUAL,
+        world -> {
+          var nodes = new SimulatedNodes(world);
+          Node two = Cluster.replicaLeftAlone(nodes);
+          two.postgres().stop(StopMode.FAST, LIMIT);
+          two.postgres().configure(Settings.archiving(nodes.settings(), "put", ""));
+          two.postgres().startAsReplica(Optional.empty(), LIMIT);
+          nodes.archive.put(WalChain.historyName(2), "theirs");
+          nodes.archive.put(WalChain.historyName(3), "theirs");
+          two.postgres().promote(3);
+          two.postgres().inspect();
+          var queue = Objects.requireNonNull(nodes.servers.get("two")).data().ready();
+          queue.add(WalChain.segmentName(3, 1), "first");
+          queue.add(WalChain.segmentName(3, 2), "second");
+
+          nodes.until(() -> nodes.archive.get(WalChain.segmentName(3, 2)).isPresent());
+
+          assertThat(nodes.archive.get(WalChain.segmentName(3, 1))).contains("first");
+          assertThat(queue.names()).isEmpty();
+        });
+  }
+
+  private static Postgres standbyOnSecondTimeline(Place place) {
+    Node two = Cluster.replicaLeftAlone(place);
+    two.postgres().promote(2);
+    Postgres three = place.three().postgres();
+    three.configure(place.archiving());
+    three.startAsReplica(Optional.of(two.upstream()), LIMIT);
+    place.until(() -> three.inspect().wal().timeline().equals(Optional.of(2)));
+    two.kill();
+    return three;
   }
 
   /** Connected simulated nodes. */

@@ -108,13 +108,22 @@ public final class HistoryArchiving {
   /** A file that the archive refuses holds up all others. */
   private void unblockArchiver(Term term, NavigableMap<Integer, Attempts> open) throws IOException {
     for (int timeline : queued(open)) {
-      if (archive.showsHistory(timeline)) {
+      if (archive.history(timeline).isPresent()) {
         folder.dequeueHistory(timeline);
         open.remove(timeline);
       }
     }
-    if (queued(open).isEmpty() || !isCurrent(term) || !archive.addHistory(term.timeline())) {
+    if (queued(open).isEmpty() || !isCurrent(term)) {
       return;
+    }
+    if (!archive.addHistory(term.timeline())) {
+      // The archive may have that file too.
+      if (!isCurrent(term) || !archive.addSegment()) {
+        throw new IOException("the archive has not taken the files of timelines " + queued(open));
+      }
+      if (folder.isHistoryQueued(term.timeline())) {
+        open.put(term.timeline(), new Attempts(0, Optional.empty()));
+      }
     }
     List<Integer> queued = queued(open);
     for (int timeline : queued) {
@@ -143,7 +152,7 @@ public final class HistoryArchiving {
         continue;
       }
       int count = each.getValue().count() + 1;
-      if (archive.showsHistory(timeline) || archive.addHistory(timeline)) {
+      if (archive.history(timeline).isPresent() || archive.addHistory(timeline)) {
         open.remove(timeline);
       } else if (count < MOST_ATTEMPTS) {
         open.put(timeline, new Attempts(count, lastSegment));

@@ -22,11 +22,11 @@ public final class ServerPromotion {
   private final ServerStop stop;
   private final PromotionTarget target;
 
-  public ServerPromotion(ServerOperations operations) {
+  public ServerPromotion(ServerOperations operations, WalArchive archive) {
     this.parts = operations.parts();
     this.inspection = operations.inspection();
     this.stop = operations.stop();
-    this.target = new PromotionTarget(operations);
+    this.target = new PromotionTarget(operations, archive);
   }
 
   /** The work that may take long; {@link #promote} or {@link #abandon} ends it. */

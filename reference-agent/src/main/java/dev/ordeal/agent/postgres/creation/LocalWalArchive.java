@@ -8,6 +8,7 @@ import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.ArchiveCommand;
 import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -16,15 +17,13 @@ import java.util.Optional;
 /** Runs {@code archive_command} and {@code restore_command} on this machine. */
 public record LocalWalArchive(ServerSettings settings, ServerConfiguration configuration)
     implements WalArchive {
-  private static final Path RESTORED = Path.of("pg_wal", ".ordeal-history");
-
   @Override
   public boolean isUsed() {
     return !parameter("archive_mode").equals("off");
   }
 
   @Override
-  public boolean showsHistory(int timeline) {
+  public Optional<String> history(int timeline) {
     // The files of a primary do not have this parameter.
     String command =
         configuration
@@ -33,24 +32,52 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
             .recoveryParameters()
             .getOrDefault("restore_command", "");
     if (command.isEmpty()) {
-      return false;
+      return Optional.empty();
     }
+    // A command of an aborted promotion may still run, for another timeline.
+    Path restored = Path.of("pg_wal", ".ordeal-history-" + timeline);
+    Path file = data().resolve(restored);
     try {
-      boolean succeeded = ArchiveCommand.succeeds(command, data(), RESTORED, name(timeline));
-      return Files.deleteIfExists(data().resolve(RESTORED)) && succeeded;
+      try {
+        return ArchiveCommand.succeeds(command, data(), restored, name(timeline))
+                && Files.exists(file)
+            ? Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1))
+            : Optional.empty();
+      } finally {
+        Files.deleteIfExists(file);
+      }
     } catch (IOException e) {
-      throw FileFailure.of("remove " + RESTORED, e);
+      throw FileFailure.of("read " + file, e);
     }
   }
 
   @Override
   public boolean addHistory(int timeline) {
+    return add(name(timeline));
+  }
+
+  @Override
+  public boolean addSegment() {
+    var waiting = new UnarchivedSegments(data());
+    try {
+      Optional<String> oldest =
+          waiting.names().stream().filter(it -> !UnarchivedSegments.isHistory(it)).findFirst();
+      if (oldest.isEmpty() || !add(oldest.get())) {
+        return false;
+      }
+      waiting.markDone(oldest.get());
+      return true;
+    } catch (IOException e) {
+      throw FileFailure.of("update the archive status", e);
+    }
+  }
+
+  private boolean add(String name) {
     String command = parameter("archive_command");
     Optional<String> library = ParameterInFiles.read(settings, configuration, "archive_library");
     return !command.isEmpty()
         && library.orElse("").isEmpty()
-        && ArchiveCommand.succeeds(
-            command, data(), Path.of("pg_wal", name(timeline)), name(timeline));
+        && ArchiveCommand.succeeds(command, data(), Path.of("pg_wal", name), name);
   }
 
   @Override

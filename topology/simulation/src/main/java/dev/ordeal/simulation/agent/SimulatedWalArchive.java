@@ -14,12 +14,26 @@ record SimulatedWalArchive(SimulatedServer server, ServerComponents parts) imple
   }
 
   @Override
-  public boolean showsHistory(int timeline) {
-    return parts.configuration().dynamic().hasArchive()
+  public Optional<String> history(int timeline) {
+    if (!parts.configuration().dynamic().hasArchive()) {
+      return Optional.empty();
+    }
+    return server
+        .archive()
+        .reach(parts.world())
+        .flatMap(archive -> archive.get(WalChain.historyName(timeline)));
+  }
+
+  @Override
+  public boolean addSegment() {
+    var waiting = server.data().ready();
+    Optional<String> oldest =
+        waiting.names().stream().filter(name -> !name.endsWith(".history")).findFirst();
+    return oldest.isPresent()
         && server
             .archive()
             .reach(parts.world())
-            .flatMap(archive -> archive.get(WalChain.historyName(timeline)))
+            .filter(archive -> waiting.send(oldest.get(), archive))
             .isPresent();
   }
 
