@@ -218,8 +218,10 @@ public final class Agent {
     if (contested) {
       log(outcome);
     }
-    if (seen.storeReachable()) {
-      // Not earlier: health checks must not fail while the expired key is taken again.
+    boolean triesAgain = contested && !tookKey && seen.now().isBefore(seen.lease().demoteBy());
+    if (seen.storeReachable() && !triesAgain) {
+      // Not earlier: health checks must not fail while the expired key is taken again, which may
+      // have to wait for a new lease.
       agentState.failsafeEnded();
     }
     finishCycle(seen);

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * Limits how often a key is written only because WAL positions have advanced. They change with
- * every commit, and etcd keeps each version of a key until it is compacted.
+ * every commit, and the store may keep each version of a key until it is compacted.
  */
 final class PositionPace {
   private Optional<Moment> written = Optional.empty();

@@ -160,7 +160,10 @@ final class RenewalRecorder {
     return holder.equals(lease);
   }
 
-  /** etcd cannot compare leases; there a renewal that has just succeeded makes the name suffice. */
+  /**
+   * A store with {@link StoreCapability#LEASE_LEFT} need not compare leases: a renewal that has
+   * just succeeded makes the name suffice.
+   */
   private boolean write(LeaseId lease, Duration limit) {
     Optional<Condition> holds =
         needed
