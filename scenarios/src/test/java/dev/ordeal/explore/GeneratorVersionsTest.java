@@ -57,6 +57,12 @@ class GeneratorVersionsTest {
   }
 
   @Test
+  void version_4_gives_the_schedules_that_it_always_gave() {
+    assertThat(schedules(4, 200).stream().map(DraftScenario::text).toList().hashCode())
+        .isEqualTo(1318141681);
+  }
+
+  @Test
   void version_4_gives_valid_scenarios_that_all_promise_a_leader() {
     List<DraftScenario> drafts = schedules(4, 400);
 

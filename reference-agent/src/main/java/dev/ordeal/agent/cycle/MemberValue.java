@@ -54,6 +54,9 @@ final class MemberValue {
     if (server.data().directory() == Server.DataDirectory.EMPTY) {
       value.put(Member.WITHOUT_DATA, true);
     }
+    if (seen.memory().server().duplicateTimeline()) {
+      value.put(Member.DUPLICATE_TIMELINE, true);
+    }
     if (seen.isStoreOutdated()) {
       value.put(RecordFormat.FIELD, RecordFormat.written(seen.record()));
     }

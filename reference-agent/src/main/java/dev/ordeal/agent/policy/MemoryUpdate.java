@@ -20,6 +20,7 @@ import dev.ordeal.agent.policy.model.StoreMemory;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
+import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.rules.LeaderToBePromoted;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
 import dev.ordeal.world.Moment;
@@ -57,7 +58,20 @@ public final class MemoryUpdate {
         server.isRunning() || server.isDown() || isStoppedByJob
             ? Optional.empty()
             : before.startedAt().or(() -> Optional.of(seen.now())),
-        before.steppedDown() && !(server.isRunning() && seen.job().isEmpty()));
+        before.steppedDown() && !(server.isRunning() && seen.job().isEmpty()),
+        hasDuplicateTimeline(seen));
+  }
+
+  private static boolean hasDuplicateTimeline(Observation seen) {
+    WalComparison comparison = seen.fromServer().walComparison();
+    boolean isReplaced =
+        seen.server().isWithoutData()
+            || seen.job().filter(job -> job.kind() == Job.Kind.CLONE).isPresent()
+            || (seen.server().isPrimary() && seen.isNamedLeader());
+    return !isReplaced
+        && (comparison == WalComparison.UNKNOWN
+            ? seen.memory().server().duplicateTimeline()
+            : comparison == WalComparison.DUPLICATE_TIMELINE);
   }
 
   private static Failures failures(Observation seen) {

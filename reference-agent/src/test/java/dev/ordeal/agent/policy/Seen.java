@@ -159,7 +159,7 @@ public final class Seen {
       Optional<Moment> primarySince,
       Optional<Moment> leavingSince) {
     return new AgentMemory(
-        new AgentMemory.OwnServer(wasPrimary, Optional.empty(), false),
+        new AgentMemory.OwnServer(wasPrimary, Optional.empty(), false, false),
         AgentMemory.NONE.failures(),
         new AgentMemory.LastLeader(Optional.of("node2"), Optional.empty(), Optional.empty()),
         Optional.of(new LastStoreRead(NOW, LeaseId.of(8), false, 0, 0, 0, 0)),

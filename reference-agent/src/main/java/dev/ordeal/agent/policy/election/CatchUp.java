@@ -23,7 +23,7 @@ public final class CatchUp {
       return Optional.empty();
     }
     return seen.answers().stream()
-        .filter(answer -> answer.isReplica() && continuesMyWal(seen, answer))
+        .filter(answer -> Eligibility.isComparable(seen, answer) && continuesMyWal(seen, answer))
         .sorted(
             Comparator.comparing((PeerAnswer answer) -> answer.timeline().orElse(0))
                 .thenComparing(answer -> answer.position().orElseThrow())

@@ -89,6 +89,11 @@ public final class Election {
     if (seen.tags().noFailover()) {
       return Optional.of("following a different leader because I am not allowed to promote");
     }
+    if (seen.memory().server().duplicateTimeline() && !seen.isForced(seen.me())) {
+      return Optional.of(
+          "not allowed to promote: my timeline has the number of the last leader's, but different"
+              + " WAL");
+    }
     if (seen.node().watchdogFailed()) {
       return Optional.of(
           "not allowed to promote: the watchdog is required but not usable; check the watchdog"

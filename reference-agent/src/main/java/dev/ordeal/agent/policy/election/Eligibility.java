@@ -130,6 +130,15 @@ public final class Eligibility {
             && !lagsTooMuch(seen, node.position()));
   }
 
+  /** Whether it has answered as a replica, with a position that can be compared. */
+  static boolean isComparable(Observation seen, PeerAnswer answer) {
+    return answer.isReplica()
+        && seen.store()
+            .member(answer.name())
+            .filter(member -> member.written().containsKey(Member.DUPLICATE_TIMELINE))
+            .isEmpty();
+  }
+
   /** False only if the key {@code sync} is in force and does not name it. */
   static boolean isListed(Observation seen, String name) {
     return !seen.settings().isSynchronous()

@@ -142,7 +142,7 @@ public final class Precedence {
   /** Whether it can win, as far as this node can tell. */
   private static boolean isRival(Observation seen, PeerAnswer answer) {
     Votes.Voter peer = Votes.Voter.of(answer);
-    return answer.isReplica()
+    return Eligibility.isComparable(seen, answer)
         && !answer.tags().noFailover()
         && !answer.watchdogFailed()
         && !Eligibility.isOutOfFailsafe(seen, answer.name())

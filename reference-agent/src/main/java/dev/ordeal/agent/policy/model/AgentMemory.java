@@ -29,8 +29,14 @@ public record AgentMemory(
    * @param wasPrimary whether it was a primary when last seen running, and this node the leader
    * @param startedAt when it began to start
    * @param steppedDown whether this agent has stopped it so that another node may lead
+   * @param duplicateTimeline whether its timeline has the number of a leader's, but other WAL; its
+   *     position then says nothing about the cluster's commits
    */
-  public record OwnServer(boolean wasPrimary, Optional<Moment> startedAt, boolean steppedDown) {}
+  public record OwnServer(
+      boolean wasPrimary,
+      Optional<Moment> startedAt,
+      boolean steppedDown,
+      boolean duplicateTimeline) {}
 
   /**
    * What failed when it was last tried.
@@ -97,7 +103,7 @@ public record AgentMemory(
 
   public static final AgentMemory NONE =
       new AgentMemory(
-          new OwnServer(false, Optional.empty(), false),
+          new OwnServer(false, Optional.empty(), false, false),
           new Failures(false, Optional.empty(), Optional.empty()),
           new LastLeader(Optional.empty(), Optional.empty(), Optional.empty()),
           Optional.empty(),
@@ -146,7 +152,8 @@ public record AgentMemory(
 
   /** A copy that records that this agent stops its server for another leader. */
   public AgentMemory withSteppedDown() {
-    OwnServer stopping = new OwnServer(server.wasPrimary, server.startedAt, true);
+    OwnServer stopping =
+        new OwnServer(server.wasPrimary, server.startedAt, true, server.duplicateTimeline);
     return new AgentMemory(
         stopping,
         failures,

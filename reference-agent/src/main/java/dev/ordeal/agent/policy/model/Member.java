@@ -33,6 +33,9 @@ public record Member(
   /** A field of the value while the data directory is empty. */
   public static final String WITHOUT_DATA = "without_data";
 
+  /** A field of the value while its timeline is a duplicate; see {@link AgentMemory.OwnServer}. */
+  public static final String DUPLICATE_TIMELINE = "duplicate_timeline";
+
   private static final int POSTGRES_PORT = 5432;
 
   /** A field of the value; see {@link StandbyName}. */

@@ -2,10 +2,13 @@ package dev.ordeal.agent.policy.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.agent.policy.MemoryUpdate;
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.Settings;
 import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.AgentMemory;
 import dev.ordeal.agent.policy.model.DynamicSettings;
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.model.Upstream;
@@ -70,5 +73,24 @@ class PrecedenceTest {
                 .decision()
                 .reason())
         .contains("waiting for node3");
+  }
+
+  /** It was promoted manually in maintenance mode, to the same number as the leader. */
+  @Test
+  void a_replica_with_a_duplicate_timeline_neither_runs_nor_holds_up_the_others() {
+    AgentMemory knows =
+        MemoryUpdate.after(
+            Seen.replica().settings(Settings.paused(SynchronousMode.OFF)).namesake().now());
+    Seen duplicate =
+        Seen.replica().remembers(knows).noLeader().released().answers("node3", false, 900);
+    assertThat(duplicate.decision().reason()).contains("but different WAL");
+    assertThat(
+            duplicate.failoverRequest(Optional.empty(), Optional.of("node1")).decision().takesKey())
+        .isTrue();
+    Seen other =
+        race()
+            .published("node3", Map.of(Member.DUPLICATE_TIMELINE, true))
+            .answers("node3", false, 2000);
+    assertThat(other.decision().takesKey()).isTrue();
   }
 }
