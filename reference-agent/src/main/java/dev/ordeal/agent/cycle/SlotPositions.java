@@ -1,9 +1,12 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.StandbyName;
 import dev.ordeal.agent.policy.replication.SlotNames;
 import dev.ordeal.names.Lsn;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -33,11 +36,14 @@ final class SlotPositions {
           .forEach(name -> positions.put(name, NONE));
       positions.putAll(slots);
       seen.server().wal().position().ifPresent(lsn -> positions.put(SlotNames.of(seen.me()), lsn));
-      seen.server()
-          .replication()
-          .standbys()
-          .forEach(standby ->
-              positions.put(SlotNames.of(StandbyName.unmarked(standby.name())), standby.flushed()));
+      for (Member member : seen.store().membersBut(seen.me())) {
+        String name = seen.settings().isSynchronous() ? StandbyName.of(member) : member.name();
+        seen.server().replication().standbys().stream()
+            .filter(standby -> standby.name().equalsIgnoreCase(name))
+            .map(Server.Standby::flushed)
+            .min(Comparator.naturalOrder())
+            .ifPresent(flushed -> positions.put(SlotNames.of(member.name()), flushed));
+      }
     }
     return positions;
   }
