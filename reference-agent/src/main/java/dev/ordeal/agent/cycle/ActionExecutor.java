@@ -106,8 +106,8 @@ final class ActionExecutor {
         }
         yield took(seen, won);
       }
-      case Action.TakeOver() ->
-          took(seen, dcs.takeOver(seen.store(), me, lease(seen), TimelineClaim.next(seen)));
+      case Action.TakeOver(var sync) ->
+          took(seen, dcs.takeOver(seen.store(), me, lease(seen), TimelineClaim.next(seen), sync));
       case Action.OpenBallot() -> wake(voting.open(seen));
       case Action.Vote(long priority) -> wake(voting.vote(seen, priority));
       case Action.CloseBallot() -> wake(voting.close(seen, decision));

@@ -105,12 +105,12 @@ public interface Dcs {
   void closeBallot(Ballot ballot);
 
   /**
-   * Replaces another member's leader key. The same request writes {@code claim}, restricts {@code
-   * sync} to {@code name} and deletes {@code ballot}.
+   * Replaces another member's leader key. The same request writes {@code claim} and {@code sync},
+   * and deletes {@code ballot}.
    *
    * @return false if one of these keys or {@code config} has changed since {@code seen}
    */
-  boolean takeOver(StoreView seen, String name, LeaseId lease, TimelineClaim claim);
+  boolean takeOver(StoreView seen, String name, LeaseId lease, TimelineClaim claim, SyncState sync);
 
   /** Moves the leader key to {@code lease} if it names {@code name} already. */
   boolean moveLeaderKey(String name, LeaseId lease);

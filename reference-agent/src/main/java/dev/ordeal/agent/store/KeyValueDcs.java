@@ -163,7 +163,8 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
   }
 
   @Override
-  public boolean takeOver(StoreView seen, String name, LeaseId lease, TimelineClaim claim) {
+  public boolean takeOver(
+      StoreView seen, String name, LeaseId lease, TimelineClaim claim, SyncState sync) {
     return acquire(
         "replace the leader key",
         lease,
@@ -174,7 +175,7 @@ public final class KeyValueDcs implements Dcs, AutoCloseable {
             unchanged("config", seen.configuration().revision()),
             unchanged("timeline", claim.revision())),
         List.of(put("leader", name, lease), claimed(claim)),
-        put("sync", StoreEncoding.sync(SyncState.of(name, Set.of(), 0, 0))),
+        put("sync", StoreEncoding.sync(sync)),
         new Write.Delete(Ballot.KEY));
   }
 

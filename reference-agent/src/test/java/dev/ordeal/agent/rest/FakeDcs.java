@@ -211,7 +211,8 @@ final class FakeDcs implements Dcs {
   }
 
   @Override
-  public boolean takeOver(StoreView seen, String name, LeaseId lease, TimelineClaim claim) {
+  public boolean takeOver(
+      StoreView seen, String name, LeaseId lease, TimelineClaim claim, SyncState sync) {
     throw notOfRest();
   }
 

@@ -69,7 +69,8 @@ public interface BallotContract extends StoreFixture {
 
       StoreView after = dcs.read();
       assertThat(after.leader()).contains(new LeaderKey("node2", lease, after.sync().revision()));
-      assertThat(after.sync().namesOnly("node2")).isTrue();
+      assertThat(after.sync())
+          .isEqualTo(SyncState.of("node2", List.of("node1", "node3"), 1, after.sync().revision()));
       assertThat(after.timelines().claim().timeline()).isEqualTo(2);
       assertThat(after.ballot()).isEmpty();
     });
@@ -84,6 +85,11 @@ public interface BallotContract extends StoreFixture {
   private static boolean takesOver(Place place, StoreView seen, LeaseId lease) {
     return place
         .another()
-        .takeOver(seen, "node2", lease, new TimelineClaim(2, seen.timelines().claim().revision()));
+        .takeOver(
+            seen,
+            "node2",
+            lease,
+            new TimelineClaim(2, seen.timelines().claim().revision()),
+            SyncState.of("node2", List.of("node1", "node3"), 1, 0));
   }
 }

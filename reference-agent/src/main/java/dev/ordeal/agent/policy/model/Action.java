@@ -73,10 +73,10 @@ public sealed interface Action {
   record CloseBallot() implements Action {}
 
   /**
-   * Replaces the leader key, restricts {@code sync} to this node, claims the next timeline and
-   * closes the ballot, all at once. Refused if any of these keys or {@code config} has changed.
+   * Replaces the leader key, writes {@code sync}, claims the next timeline and closes the ballot,
+   * all at once. Refused if any of these keys or {@code config} has changed.
    */
-  record TakeOver() implements Action {}
+  record TakeOver(SyncState sync) implements Action {}
 
   // ---- the server
 

@@ -29,6 +29,7 @@ public record Decision(String rule, String reason, List<Action> actions) {
 
   /** Whether it tries to acquire the leader key, which may be refused. */
   public boolean takesKey() {
-    return actions.contains(new Action.TakeLeaderKey()) || actions.contains(new Action.TakeOver());
+    return actions.contains(new Action.TakeLeaderKey())
+        || actions.stream().anyMatch(Action.TakeOver.class::isInstance);
   }
 }

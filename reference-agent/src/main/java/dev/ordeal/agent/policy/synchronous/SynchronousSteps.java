@@ -31,8 +31,7 @@ public final class SynchronousSteps {
       SyncState stale = seen.store().sync();
       return stale.exists() ? List.of(new Action.DeleteSync(stale.revision())) : List.of();
     }
-    return List.of(
-        new Action.WriteSync(SynchronousPlanner.keyForPromotion(seen)), namesBeforePromotion(seen));
+    return List.of(new Action.WriteSync(keyBeforePromotion(seen)), namesBeforePromotion(seen));
   }
 
   /**
@@ -46,6 +45,11 @@ public final class SynchronousSteps {
     return seen.settings().isSynchronous() && mustWait && !seen.server().isRunning()
         ? List.of(new Action.SetSynchronousNames(SynchronousNames.NO_STANDBY.toString()))
         : List.of();
+  }
+
+  /** Names this node as the leader, and the members that can still elect one without it. */
+  public static SyncState keyBeforePromotion(Observation seen) {
+    return SynchronousPlanner.keyForPromotion(seen);
   }
 
   /** Usually the standby has these names already. */

@@ -34,7 +34,7 @@ public final class BallotWon extends Rule {
     List<Action> actions =
         new ArrayList<>(
             List.of(
-                new Action.TakeOver(),
+                new Action.TakeOver(SynchronousSteps.keyBeforePromotion(seen)),
                 SynchronousSteps.namesBeforePromotion(seen),
                 new Action.Promote()));
     actions.addAll(Switchovers.clearRequest(seen));

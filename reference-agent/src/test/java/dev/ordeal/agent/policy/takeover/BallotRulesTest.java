@@ -21,6 +21,7 @@ import dev.ordeal.agent.policy.model.TakeoverDelay;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +30,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class BallotRulesTest {
-  private static final Action TAKE_OVER = new Action.TakeOver();
+  private static final Action TAKE_OVER =
+      new Action.TakeOver(SyncState.of("node1", List.of(), 0, 3));
 
   private static SeenBallot of(Seen seen) {
     return new SeenBallot(seen);
