@@ -3,6 +3,7 @@ package dev.ordeal.explore;
 import static dev.ordeal.explore.RandomSteps.group;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.promises.Capability;
 import java.util.List;
 import java.util.Map;
@@ -48,10 +49,22 @@ final class EligibilityVariations {
           varied.with(
               "replication", group("maximum-lag-on-failover", randomSteps.pick("1KB", "16KB")));
     }
-    return varied;
+    return lacksStandby(varied.plan()) ? varied.with("agent", group("tags", group())) : varied;
   }
 
-  private static boolean isExcluding(Map<String, Object> tags) {
-    return tags.containsKey("nosync") || tags.containsKey("replicatefrom");
+  /** Whether a strict cluster could not commit while its first node leads. */
+  private static boolean lacksStandby(EnvironmentPlan plan) {
+    boolean isStrict =
+        plan.replication().mode() == Replication.Mode.STRICT
+            || ScheduleGenerator.isOn(plan, "synchronous_mode_strict");
+    return isStrict
+        && plan.agent().tags().values().stream().filter(EligibilityVariations::isExcluding).count()
+            >= plan.nodes().size() - 1;
+  }
+
+  private static boolean isExcluding(Map<String, ?> tags) {
+    return tags.containsKey("nosync")
+        || tags.containsKey("replicatefrom")
+        || String.valueOf(tags.get("sync_priority")).equals("0");
   }
 }

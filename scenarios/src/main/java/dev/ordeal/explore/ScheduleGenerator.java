@@ -191,7 +191,7 @@ final class ScheduleGenerator {
     return version < 4;
   }
 
-  private static boolean isOn(EnvironmentPlan plan, String setting) {
+  static boolean isOn(EnvironmentPlan plan, String setting) {
     return String.valueOf(plan.agent().configuration().get(setting)).equals("true");
   }
 

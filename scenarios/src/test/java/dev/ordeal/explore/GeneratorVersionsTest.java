@@ -59,7 +59,7 @@ class GeneratorVersionsTest {
   @Test
   void version_4_gives_the_schedules_that_it_always_gave() {
     assertThat(schedules(4, 200).stream().map(DraftScenario::text).toList().hashCode())
-        .isEqualTo(1318141681);
+        .isEqualTo(-1290986388);
   }
 
   @Test
@@ -125,5 +125,15 @@ class GeneratorVersionsTest {
     assertThat(rounds.stream().map(round -> round.plan().withSkewableClocks()).distinct())
         .hasSize(1);
     assertThat(rounds).noneMatch(round -> round.text().contains("disturb-calls"));
+  }
+
+  /** Its tags excluded both standbys of a strict cluster, which then never started. */
+  @Test
+  void version_4_leaves_a_strict_cluster_a_standby() {
+    var generator = new ScheduleGenerator(Exploration.defaultEnvironments(4), StoreKind.DEFAULT, 4);
+
+    assertThat(generator.generate(6200743).draft().text())
+        .contains("mode: strict")
+        .doesNotContain("nosync");
   }
 }
