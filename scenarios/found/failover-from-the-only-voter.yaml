@@ -16,3 +16,4 @@ steps:
   - promote-server: node3
 promises:
   every-node-streams-again: { within: 60s }
+allow: [split-brain, lost-writes]

@@ -4,7 +4,7 @@ about: >-
   node.
 environment: three-nodes-synchronous
 first-leader: node3
-workload: { writes: 10/s }
+workload: { writes: 20/s }
 steps:
   - reconfigure: { standby_cluster.host: proxy, standby_cluster.port: 1 }
   - after: 12s

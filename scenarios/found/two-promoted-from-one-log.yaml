@@ -17,6 +17,7 @@ steps:
   - wait: 75s
 promises:
   every-node-streams-again: { within: 60s }
+allow: split-brain
 expected:
   patroni:
     breaks: [story, every-node-streams-again]

@@ -17,6 +17,7 @@ promises:
   reads-balanced: { within: 10% }
   registers-linearizable: { limit: 30s }
   availability: { at-least: 99% }
+allow: split-brain
 expected:
   any:
     breaks:

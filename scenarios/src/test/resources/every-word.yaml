@@ -234,6 +234,7 @@ promises:
   replicas-identical: {}
   archive-complete: {}
   leader-when-possible: { within: 30s }
+allow: [split-brain, lost-writes]
 expected:
   patroni:
     breaks: [writes-out, story]

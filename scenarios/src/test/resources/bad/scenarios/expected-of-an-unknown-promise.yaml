@@ -6,4 +6,4 @@ steps:
 promises:
   writes-out: { at-most: 5s }
 expected:
-  patroni: { breaks: leaders-at-once, because: so it is }
+  patroni: { breaks: leader-changes, because: so it is }

@@ -56,12 +56,7 @@ public final class CoverageNotes {
   public static Evidence added(Evidence evidence, List<String> notes) {
     return notes.isEmpty()
         ? evidence
-        : new Evidence(
-            evidence.run(),
-            Stream.<Event>concat(
-                    notes.stream().map(words -> new Event.Note(0, words)),
-                    evidence.events().stream())
-                .toList());
+        : evidence.after(notes.stream().map(words -> new Event.Note(0, words)).toList());
   }
 
   public static List<String> untestedParts(Evidence evidence) {

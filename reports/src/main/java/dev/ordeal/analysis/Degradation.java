@@ -1,14 +1,18 @@
 package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.world.DurationText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -48,35 +52,41 @@ public record Degradation(
   private static final long ONSET_SLACK_NS = SECOND_NS / 4;
   private static final long LEAST_EXCESS_NS = 3 * SECOND_NS;
 
+  private static final Function<Evidence, SortedMap<String, List<Attempt>>> ATTEMPTS =
+      Degradation::bySubject;
+
   /** One operation on an open-loop schedule. */
   public record Attempt(long scheduledNs, long atNs, boolean succeeded) {}
 
   /** The operations up to the end of settling, in the order of their schedule, by subject. */
   public static SortedMap<String, List<Attempt>> attempts(Run run) {
+    return run.evidence().once(ATTEMPTS);
+  }
+
+  private static SortedMap<String, List<Attempt>> bySubject(Evidence evidence) {
+    long settledNs = Run.of(evidence).settledNs();
     SortedMap<String, List<Attempt>> all = new TreeMap<>();
-    BiConsumer<String, Attempt> add =
-        (subject, attempt) -> {
-          if (attempt.scheduledNs < run.settledNs()) {
-            all.computeIfAbsent(subject, _ -> new ArrayList<>()).add(attempt);
+    BiConsumer<String, List<Attempt>> add =
+        (subject, attempts) -> {
+          List<Attempt> judged = Views.filter(attempts, each -> each.scheduledNs < settledNs);
+          if (!judged.isEmpty()) {
+            all.put(subject, Views.sort(judged, Attempt::scheduledNs));
           }
         };
-    run.evidence()
-        .of(Event.ApplicationCall.class)
-        .forEach(call ->
-            add.accept(
-                "the application",
-                new Attempt(call.scheduledNs(), call.atNs(), call.error().isEmpty())));
+    add.accept(
+        "the application",
+        Views.map(
+            evidence.list(Event.ApplicationCall.class),
+            call -> new Attempt(call.scheduledNs(), call.atNs(), call.error().isEmpty())));
     if (all.isEmpty()) {
-      for (Event.ClientOperation each : run.operations()) {
-        if (each.path().equals(Run.PRIMARY) || each.path().equals(Run.REPLICAS)) {
-          add.accept(
-              each.path().equals(Run.PRIMARY) ? "the writers" : READERS,
-              new Attempt(each.scheduledNs(), each.atNs(), Run.isServed(each)));
-        }
-      }
+      var byPath =
+          Views.group(evidence.list(Event.ClientOperation.class), Event.ClientOperation::path);
+      Function<Event.ClientOperation, Attempt> attempt =
+          each -> new Attempt(each.scheduledNs(), each.atNs(), Run.isServed(each));
+      add.accept("the writers", Views.map(byPath.getOrDefault(Run.PRIMARY, List.of()), attempt));
+      add.accept(READERS, Views.map(byPath.getOrDefault(Run.REPLICAS, List.of()), attempt));
     }
-    all.values().forEach(list -> list.sort(Comparator.comparingLong(Attempt::scheduledNs)));
-    return all;
+    return Collections.unmodifiableSortedMap(all);
   }
 
   /**

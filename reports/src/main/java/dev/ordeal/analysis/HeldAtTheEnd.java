@@ -1,6 +1,7 @@
 package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Range;
 import dev.ordeal.names.Role;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,19 +31,14 @@ public record HeldAtTheEnd(String leader, SortedMap<String, Event.FinalRows> row
 
   /** Whether the last role that the server reported up to {@code atNs} was that of a replica. */
   public static boolean wasInRecovery(Run run, String node, long atNs) {
-    return run.evidence()
-        .of(Event.ServerSample.class)
-        .filter(sample -> sample.node().equals(node) && sample.atNs() <= atNs)
+    return run.serverSamples(node, 0, atNs).reversed().stream()
         .filter(sample -> sample.role().isPresent())
-        .reduce((_, later) -> later)
+        .findFirst()
         .filter(sample -> sample.role().equals(Optional.of(Role.REPLICA.name())))
         // A later commit proves the promotion, also if the sensor was switched off.
         .filter(sample ->
-            run.commits().stream()
-                .noneMatch(commit ->
-                    commit.node().equals(node)
-                        && commit.atNs() >= sample.sentNs()
-                        && commit.atNs() <= atNs))
+            run.commits(sample.sentNs(), atNs).stream()
+                .noneMatch(commit -> commit.node().equals(node)))
         .isPresent();
   }
 
@@ -56,6 +52,6 @@ public record HeldAtTheEnd(String leader, SortedMap<String, Event.FinalRows> row
     Event.FinalRows held = rows.get(append.key());
     return held != null
         && append.value().isPresent()
-        && held.present().stream().anyMatch(range -> range.contains(append.value().get()));
+        && Range.anyContains(held.present(), append.value().get());
   }
 }

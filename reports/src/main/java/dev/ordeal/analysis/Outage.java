@@ -86,8 +86,7 @@ public record Outage(
 
   private static long lastScheduled(Run run) {
     long settled = run.settledNs();
-    return run.operations().stream()
-        .filter(Run::isPrimaryWrite)
+    return run.writes().stream()
         .mapToLong(Event.ClientOperation::scheduledNs)
         .filter(scheduled -> scheduled <= settled)
         .max()

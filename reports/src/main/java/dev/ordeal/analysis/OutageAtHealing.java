@@ -6,9 +6,11 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.names.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -43,10 +45,44 @@ public final class OutageAtHealing {
 
   /** The reason why the time without writes is a lower limit; empty without such an outage. */
   public static Optional<String> explain(Run run) {
-    return run.startOf(Phase.HEAL).flatMap(healNs -> explain(run, healNs));
+    return explain(run, _ -> true);
   }
 
-  private static Optional<String> explain(Run run, long healNs) {
+  /** The same for the outages that {@code counts} accepts. */
+  @Internal
+  public static Optional<String> explain(Run run, Predicate<Outage> counts) {
+    return run.startOf(Phase.HEAL)
+        .flatMap(healNs ->
+            Outage.longest(
+                    run,
+                    outage ->
+                        isDuring(outage, healNs)
+                            && counts.test(outage)
+                            && isNoticeable(run, outage))
+                .flatMap(outage -> cure(run, outage, healNs)))
+        .map(names ->
+            "writes resumed only after the last step, when Ordeal healed %s; to see whether they resume without that, end with `expect: { writes: flowing }`"
+                .formatted(names));
+  }
+
+  /** The same for any period in which clients were not served. */
+  @Internal
+  public static Optional<String> explain(Run run, long fromNs, long toNs) {
+    var outage = new Outage(fromNs, toNs, true, run.leaders().at(toNs), List.of());
+    return run.startOf(Phase.HEAL)
+        .filter(healNs -> isDuring(outage, healNs))
+        .flatMap(healNs -> cure(run, outage, healNs))
+        .map(names ->
+            "clients were served again only after the last step, when Ordeal healed %s; to see whether they are without that, end with a longer `wait`"
+                .formatted(names));
+  }
+
+  private static boolean isDuring(Outage outage, long healNs) {
+    return outage.fromNs() <= healNs + IN_FLIGHT_NS && healNs < outage.toNs();
+  }
+
+  /** What the final healing undid, if the outage may have needed that to end. */
+  private static Optional<String> cure(Run run, Outage outage, long healNs) {
     List<FaultSpan> healed =
         run.faults().stream()
             .filter(fault -> fault.appliedNs().filter(at -> at <= healNs).isPresent())
@@ -61,17 +97,9 @@ public final class OutageAtHealing {
     String names =
         Stream.concat(healed.stream().map(fault -> "`" + fault.words() + "`"), undone.stream())
             .collect(joining(" and "));
-    return Outage.longest(
-            run,
-            outage ->
-                outage.fromNs() <= healNs + IN_FLIGHT_NS
-                    && healNs < outage.toNs()
-                    && isNoticeable(run, outage))
-        .filter(outage -> !names.isEmpty() && outage.ended() && outage.lengthNs() > 0)
-        .filter(outage -> !undone.isEmpty() || !wasReplaced(run, outage, healNs, healed))
-        .map(_ ->
-            "writes resumed only after the last step, when Ordeal healed %s; to see whether they resume without that, end with `expect: { writes: flowing }`"
-                .formatted(names));
+    return Optional.of(names)
+        .filter(_ -> !names.isEmpty() && outage.ended() && outage.lengthNs() > 0)
+        .filter(_ -> !undone.isEmpty() || !wasReplaced(run, outage, healNs, healed));
   }
 
   /**
@@ -109,9 +137,11 @@ public final class OutageAtHealing {
 
   /** By the order of events: in simulation, the last step and the healing share an instant. */
   private static boolean wasHealedAfterSteps(Run run, FaultSpan fault) {
-    return run.evidence().events().stream()
-        .dropWhile(
-            event -> !(event instanceof Event.PhaseStarted start && start.phase() == Phase.HEAL))
+    return run.evidence().events().reversed().stream()
+        .takeWhile(event ->
+            !(event instanceof Event.PhaseStarted start
+                && start.phase() == Phase.HEAL
+                && start.atNs() == run.startOf(Phase.HEAL).orElseThrow()))
         .anyMatch(event ->
             event instanceof Event.FaultMarked mark
                 && mark.id() == fault.id()
@@ -120,8 +150,7 @@ public final class OutageAtHealing {
 
   private static boolean isNoticeable(Run run, Outage outage) {
     return outage.lengthNs() >= LEAST_PAUSE_NS
-        || !run.operations().stream()
-            .filter(Run::isPrimaryWrite)
+        || !run.writes().stream()
             .filter(write ->
                 outage.fromNs() <= write.scheduledNs() && write.scheduledNs() < outage.toNs())
             .allMatch(write ->

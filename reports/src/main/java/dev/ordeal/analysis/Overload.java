@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A shortage of CPU time on the machine that ran the containers. It changes no verdict, but the
- * times of such a run say little about the environment.
+ * A shortage of CPU time on the machine that ran the containers. The times of such a run say little
+ * about the environment, so one that {@linkplain #mayExplain narrowly} exceeds its bound is
+ * inconclusive.
  *
  * <p>It shows in the answers to the server sensor: the query takes under a millisecond, waits for
  * no lock or disk, and bypasses the links. The fastest answer is subtracted, so that the distance
@@ -20,6 +21,9 @@ import java.util.Optional;
 public record Overload(long delayNs) {
   private static final Duration LEAST_DELAY = Duration.ofMillis(25);
   private static final int LEAST_SAMPLES = 50;
+
+  /** About as many processes have to run one after another in a recovery. */
+  private static final int WAITS_IN_A_RECOVERY = 20;
 
   /** Empty if the run shows none. Servers count from the warm-up until their first fault. */
   public static Optional<Overload> of(Run run) {
@@ -45,6 +49,11 @@ public record Overload(long delayNs) {
   private static boolean wasAffected(Run run, Event.ServerSample sample) {
     return run.faults().stream()
         .anyMatch(fault -> fault.askedNs() <= sample.atNs() && fault.concerns(sample.node()));
+  }
+
+  /** Whether the time may be within its bound on an idle machine. Twice the bound never is. */
+  public boolean mayExplain(long measuredNs, Duration bound) {
+    return measuredNs - bound.toNanos() <= Math.min(bound.toNanos(), WAITS_IN_A_RECOVERY * delayNs);
   }
 
   /** What was seen and what follows from it, in one line. */

@@ -36,7 +36,7 @@ public record PriorFailover(String node, long atNs) {
   /** The first failed test write after the last successful one, or else the loss of the key. */
   private static long endOfService(Run run, Span term) {
     long endNs = term.toNs();
-    for (var probe : run.evidence().of(Event.CommitProbe.class).toList().reversed()) {
+    for (var probe : run.evidence().list(Event.CommitProbe.class).reversed()) {
       if (probe.node().equals(term.node()) && probe.atNs() <= term.toNs()) {
         if (probe.result() == CommitResult.COMMITTED) {
           return endNs;

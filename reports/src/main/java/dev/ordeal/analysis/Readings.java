@@ -1,38 +1,55 @@
 package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.NavigableMap;
+import dev.ordeal.evidence.Views;
+import dev.ordeal.names.Internal;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.ToLongFunction;
 
-/** The samples of one kind, for looking up what a sensor or a client saw at an instant. */
-final class Readings<T extends Event> {
+/** The samples of one kind, for looking up what a sensor or a client saw around an instant. */
+@Internal
+public final class Readings<T extends Event> {
   /** The slowest sensor samples every 3 s. */
   private static final long VALID_NS = 4_000_000_000L;
 
-  private final Map<String, NavigableMap<Long, T>> byTarget = new HashMap<>();
-
-  Readings(Stream<T> samples, Function<T, String> target, Function<T, Long> sentNs) {
-    samples.forEach(sample ->
-        byTarget
-            .computeIfAbsent(target.apply(sample), _ -> new TreeMap<>())
-            .put(sentNs.apply(sample), sample));
-  }
+  private final SortedMap<String, List<T>> byTarget;
+  private final ToLongFunction<T> instant;
 
   /**
-   * Whether the latest sample that was requested by {@code atNs} matches; false without a recent
-   * one.
+   * @param instant the one by which a sample is looked up
    */
-  boolean show(String target, long atNs, Predicate<T> condition) {
-    return Optional.ofNullable(byTarget.get(target))
-        .map(samples -> samples.floorEntry(atNs))
-        .map(Map.Entry::getValue)
-        .filter(sample -> atNs - sample.atNs() <= VALID_NS)
+  public Readings(List<T> samples, Function<T, String> target, ToLongFunction<T> instant) {
+    byTarget = Views.group(Views.sort(samples, instant), target);
+    this.instant = instant;
+  }
+
+  public Set<String> targets() {
+    return byTarget.keySet();
+  }
+
+  /** The last sample at or before {@code ns}. */
+  public Optional<T> upTo(String target, long ns) {
+    List<T> samples = byTarget.getOrDefault(target, List.of());
+    int count = Views.countUpTo(samples, instant, ns);
+    return count == 0 ? Optional.empty() : Optional.of(samples.get(count - 1));
+  }
+
+  /** The first sample after {@code ns}. */
+  public Optional<T> after(String target, long ns) {
+    List<T> samples = byTarget.getOrDefault(target, List.of());
+    int count = Views.countUpTo(samples, instant, ns);
+    return count == samples.size() ? Optional.empty() : Optional.of(samples.get(count));
+  }
+
+  /** Whether the last sample up to {@code ns} matches; false without a recent one. */
+  boolean show(String target, long ns, Predicate<T> condition) {
+    return upTo(target, ns)
+        .filter(sample -> ns - sample.atNs() <= VALID_NS)
         .filter(condition)
         .isPresent();
   }

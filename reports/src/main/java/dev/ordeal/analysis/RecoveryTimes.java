@@ -2,6 +2,7 @@ package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.RecoverySample.Work;
+import dev.ordeal.evidence.Views;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +26,7 @@ public final class RecoveryTimes {
         .of(Event.RecoverySample.class)
         .filter(each -> each.node().equals(node))
         .forEach(each -> work.put(each.atNs(), each.work()));
-    List<Long> instants =
-        run.evidence()
-            .of(Event.ServerSample.class)
-            .filter(each -> each.node().equals(node))
-            .map(Event::atNs)
-            .toList();
+    List<Long> instants = Views.map(run.serverSamples(node, 0, run.endNs()), Event::atNs);
     SortedMap<String, Long> times = new TreeMap<>();
     for (int i = 1; i < instants.size(); i++) {
       Work kind = work.get(instants.get(i));

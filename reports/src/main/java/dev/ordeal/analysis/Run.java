@@ -6,9 +6,12 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Phase;
-import java.util.Comparator;
+import dev.ordeal.evidence.Views;
+import dev.ordeal.names.Internal;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
 
 /**
  * The analysis of a run's events, computed once for all checks and pages.
@@ -32,7 +35,29 @@ public record Run(
   /** The path of clients that go through the proxy's replica port. */
   public static final String REPLICAS = Event.REPLICAS;
 
+  private static final Function<Evidence, Run> ANALYSIS = Run::analyze;
+
+  private static final Function<Evidence, List<Event.ClientOperation>> WRITES =
+      evidence -> Views.filter(evidence.list(Event.ClientOperation.class), Run::isPrimaryWrite);
+
+  // Concurrent tasks record events, each slightly after the event's instant.
+  private static final Function<Evidence, List<Event.ClientOperation>> ACKNOWLEDGED =
+      evidence ->
+          Views.sort(
+              Views.filter(evidence.once(WRITES), o -> o.outcome() == ClientOutcome.OK),
+              Event::atNs);
+
+  private static final Function<Evidence, SortedMap<String, List<Event.ServerSample>>> SERVERS =
+      evidence ->
+          Views.group(
+              Views.sort(evidence.list(Event.ServerSample.class), Event::atNs),
+              Event.ServerSample::node);
+
   public static Run of(Evidence evidence) {
+    return evidence.once(ANALYSIS);
+  }
+
+  private static Run analyze(Evidence evidence) {
     long endNs = evidence.events().stream().mapToLong(Event::atNs).max().orElse(0);
     List<WriteSpan.Commit> commits = WriteSpan.commits(evidence);
     return new Run(
@@ -43,7 +68,7 @@ public record Run(
         FaultSpan.of(evidence),
         commits,
         WriteSpan.of(evidence, commits),
-        evidence.of(Event.ClientOperation.class).toList(),
+        evidence.list(Event.ClientOperation.class),
         new Silences(evidence));
   }
 
@@ -60,20 +85,35 @@ public record Run(
 
   /** Successful operations of one kind and path. */
   public List<Event.ClientOperation> answered(String path, OperationKind kind) {
-    return operations.stream()
-        .filter(o -> o.outcome() == ClientOutcome.OK && o.kind() == kind && o.path().equals(path))
-        .toList();
+    return Views.filter(
+        operations,
+        o -> o.outcome() == ClientOutcome.OK && o.kind() == kind && o.path().equals(path));
   }
 
   /**
    * Writes that were acknowledged through the proxy's primary port, in order of acknowledgement.
    */
   public List<Event.ClientOperation> acknowledgedWrites() {
-    return operations.stream()
-        .filter(o -> o.outcome() == ClientOutcome.OK && isPrimaryWrite(o))
-        // Concurrent tasks record events, each slightly after the event's instant.
-        .sorted(Comparator.comparingLong(Event.ClientOperation::atNs))
-        .toList();
+    return evidence.once(ACKNOWLEDGED);
+  }
+
+  /** All writes that were scheduled for the proxy's primary port. */
+  @Internal
+  public List<Event.ClientOperation> writes() {
+    return evidence.once(WRITES);
+  }
+
+  /** The samples of the node's server that ended from {@code fromNs} to {@code toNs}, in order. */
+  @Internal
+  public List<Event.ServerSample> serverSamples(String node, long fromNs, long toNs) {
+    return Views.between(
+        evidence.once(SERVERS).getOrDefault(node, List.of()), Event::atNs, fromNs, toNs);
+  }
+
+  /** The commits that were answered from {@code fromNs} to {@code toNs}, in order. */
+  @Internal
+  public List<WriteSpan.Commit> commits(long fromNs, long toNs) {
+    return Views.between(commits, WriteSpan.Commit::atNs, fromNs, toNs);
   }
 
   public Optional<Long> startOf(Phase phase) {

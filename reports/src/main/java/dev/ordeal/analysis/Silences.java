@@ -2,6 +2,7 @@ package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.LongTable;
 import dev.ordeal.evidence.Sensor;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,16 +17,18 @@ import java.util.Optional;
 public final class Silences {
   private record SensorTarget(Sensor sensor, String target) {}
 
-  private final Map<SensorTarget, List<Long>> samples = new HashMap<>();
-  private final List<Event> watchEvents;
+  private final Map<SensorTarget, LongTable> samples = new HashMap<>();
+  private final List<Event> watchEvents = new ArrayList<>();
 
   Silences(Evidence evidence) {
     for (Event event : evidence.events()) {
       sensorTarget(event)
           .ifPresent(sensorTarget ->
-              samples.computeIfAbsent(sensorTarget, any -> new ArrayList<>()).add(event.atNs()));
+              samples.computeIfAbsent(sensorTarget, any -> new LongTable(1)).add(event.atNs()));
+      if (concernsLeaderKeyWatch(event)) {
+        watchEvents.add(event);
+      }
     }
-    watchEvents = evidence.events().stream().filter(Silences::concernsLeaderKeyWatch).toList();
   }
 
   private static Optional<SensorTarget> sensorTarget(Event event) {
@@ -54,7 +57,9 @@ public final class Silences {
   public Optional<Span> of(Sensor sensor, String target, long fromNs, long toNs, long maxNs) {
     long last = fromNs;
     Span longest = new Span(target, fromNs, fromNs);
-    for (long at : samples.getOrDefault(new SensorTarget(sensor, target), List.of())) {
+    LongTable instants = samples.getOrDefault(new SensorTarget(sensor, target), new LongTable(1));
+    for (int i = 0; i < instants.size(); i++) {
+      long at = instants.get(i, 0);
       if (at >= toNs) {
         break;
       }

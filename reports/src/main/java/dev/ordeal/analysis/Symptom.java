@@ -17,6 +17,8 @@ public record Symptom(Part part, List<String> members, String observation) {
     NODE,
     STORE,
     PROXY,
+    /** The virtual address. */
+    ADDRESS,
     /** No sensor samples a pooler; only logs tell it from the rest of the {@link #ROUTE}. */
     POOLER,
     /** Something between the clients and a working server. */
@@ -37,6 +39,7 @@ public record Symptom(Part part, List<String> members, String observation) {
       case NODE -> "the server and the agent of " + names;
       case STORE -> "the store";
       case PROXY -> names.equals("proxy") ? "the proxy" : "the proxy " + names;
+      case ADDRESS -> "the virtual address";
       case POOLER -> "the pooler of " + names;
       case ROUTE -> "the route to " + names;
       case APPLICATION -> "the application";

@@ -6,12 +6,14 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.RunDescription;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.names.Role;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,18 +43,20 @@ public final class Symptoms {
   private final Readings<Event.ClientOperation> clients;
   private final Readings<Event.ClientOperation> failures;
   private final Readings<Event.ApplicationCall> calls;
+  private final Readings<Event.AddressSample> addresses;
 
   public Symptoms(Run run) {
     this.run = run;
     Evidence all = run.evidence();
     members = all.run();
-    commits = new Readings<>(all.of(Event.CommitProbe.class), s -> s.node(), s -> s.sentNs());
-    servers = new Readings<>(all.of(Event.ServerSample.class), s -> s.node(), s -> s.sentNs());
-    agents = new Readings<>(all.of(Event.AgentSample.class), s -> s.node(), s -> s.sentNs());
-    store = new Readings<>(all.of(Event.StoreProbe.class), s -> s.member(), s -> s.sentNs());
+    commits = new Readings<>(all.list(Event.CommitProbe.class), s -> s.node(), s -> s.sentNs());
+    servers = new Readings<>(all.list(Event.ServerSample.class), s -> s.node(), s -> s.sentNs());
+    agents = new Readings<>(all.list(Event.AgentSample.class), s -> s.node(), s -> s.sentNs());
+    store = new Readings<>(all.list(Event.StoreProbe.class), s -> s.member(), s -> s.sentNs());
     proxies =
         new Readings<>(
-            Stream.<Event>concat(all.of(Event.ProxySample.class), all.of(Event.ProxySilent.class)),
+            Views.<Event>concat(
+                all.list(Event.ProxySample.class), all.list(Event.ProxySilent.class)),
             s ->
                 s instanceof Event.ProxySilent silent
                     ? silent.proxy()
@@ -60,16 +64,18 @@ public final class Symptoms {
             Event::atNs);
     routes =
         new Readings<>(
-            all.of(Event.ProxySample.class),
+            all.list(Event.ProxySample.class),
             s -> route(s.proxy(), s.backend(), s.node()),
             Event::atNs);
-    clients = new Readings<>(run.operations().stream(), s -> s.path(), s -> s.scheduledNs());
+    clients = new Readings<>(run.operations(), s -> s.path(), s -> s.scheduledNs());
     failures =
         new Readings<>(
-            run.operations().stream().filter(s -> !Run.isServed(s)),
+            Views.filter(run.operations(), s -> !Run.isServed(s)),
             s -> s.path(),
             s -> s.scheduledNs());
-    calls = new Readings<>(all.of(Event.ApplicationCall.class), _ -> "", s -> s.scheduledNs());
+    addresses =
+        new Readings<>(all.list(Event.AddressSample.class), s -> s.member(), s -> s.sentNs());
+    calls = new Readings<>(all.list(Event.ApplicationCall.class), _ -> "", s -> s.scheduledNs());
   }
 
   private static String route(String proxy, String backend, String node) {
@@ -156,11 +162,8 @@ public final class Symptoms {
     if (commits.show(node, at, s -> s.result() == CommitResult.READ_ONLY)) {
       boolean wasDemoted =
           servers.show(node, at, s -> s.role().equals(Optional.of(Role.REPLICA.name())))
-              && run.commits().stream()
-                  .anyMatch(commit ->
-                      commit.node().equals(node)
-                          && term.fromNs() <= commit.atNs()
-                          && commit.atNs() <= at);
+              && run.commits(term.fromNs(), at).stream()
+                  .anyMatch(commit -> commit.node().equals(node));
       return wasDemoted
           ? found(Part.AGENT, node, "it ran its server as a standby while it was still the leader")
           : found(Part.SERVER, node, "it was the leader, but read-only");
@@ -232,12 +235,39 @@ public final class Symptoms {
                 : "it had marked " + node + " as down, although that server worked");
       }
     }
-    return ofOtherRoutes(backend, node, at)
+    return ofAddress(backend, node, at)
+        .or(() -> ofOtherRoutes(backend, node, at))
         .or(() ->
             found(
                 Part.ROUTE,
                 node,
                 "the server of " + node + " worked, but clients were not served"));
+  }
+
+  /** The virtual address belongs on the primary if nodes carry it, and otherwise on any proxy. */
+  private Optional<Symptom> ofAddress(String backend, String primary, long at) {
+    Predicate<String> lacks =
+        member -> addresses.show(member, at, s -> s.held().equals(Optional.of(false)));
+    boolean isMisplaced =
+        addresses.targets().contains(primary)
+            ? backend.equals(Run.PRIMARY) && lacks.test(primary)
+            : !addresses.targets().isEmpty() && addresses.targets().stream().allMatch(lacks);
+    if (!isMisplaced) {
+      return Optional.empty();
+    }
+    List<String> holders =
+        addresses.targets().stream()
+            .filter(member -> addresses.show(member, at, s -> s.held().orElse(false)))
+            .toList();
+    return Optional.of(
+        holders.isEmpty()
+            ? new Symptom(
+                Part.ADDRESS, List.copyOf(addresses.targets()), "no member that answered had it")
+            : new Symptom(
+                Part.ADDRESS,
+                holders,
+                "it stayed with %s, although %s was the primary"
+                    .formatted(String.join(" and ", holders), primary)));
   }
 
   private Optional<Symptom> ofOtherRoutes(String backend, String node, long at) {
@@ -263,6 +293,9 @@ public final class Symptoms {
   }
 
   private Optional<Symptom> ofReplica(String node, long at) {
+    if (servers.show(node, at, s -> s.role().equals(Optional.of(Role.PRIMARY.name())))) {
+      return found(Part.AGENT, node, "it ran its server as a primary without being the leader");
+    }
     if (servers.show(
             node, at, s -> s.streaming().equals(Optional.of(false)) && s.reach() == Reach.ANSWERED)
         && !ArchiveFedStandbys.includes(run.evidence(), node)) {

@@ -3,6 +3,7 @@ package dev.ordeal.analysis;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.evidence.Views;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +49,7 @@ public final class Takeovers {
     if (commits.stream().anyMatch(commit -> commit.sentNs() > lostNs && commit.atNs() <= until)) {
       return Kind.STOLEN;
     }
-    List<WriteSpan.Commit> before =
-        commits.stream().filter(commit -> commit.atNs() <= lostNs).toList();
+    List<WriteSpan.Commit> before = Views.between(commits, WriteSpan.Commit::atNs, 0, lostNs);
     Optional<Double> known =
         configuredTimeout(run).or(() -> shortestTimeout(availability(run, lostNs)));
     boolean hasPaused =
@@ -132,16 +132,18 @@ public final class Takeovers {
    */
   private static List<WriteSpan.Commit> commitsOnLastTimeline(Run run, String node, long atNs) {
     List<WriteSpan.Commit> commits =
-        run.commits().stream().filter(commit -> commit.node().equals(node)).toList();
+        Views.filter(run.commits(), commit -> commit.node().equals(node));
     Optional<Integer> timeline =
         commits.stream()
             .filter(commit -> commit.atNs() <= atNs)
             .reduce((earlier, later) -> later)
             .flatMap(WriteSpan.Commit::timeline);
-    return commits.stream()
-        .filter(commit ->
-            timeline.isEmpty() || commit.timeline().isEmpty() || commit.timeline().equals(timeline))
-        .toList();
+    return Views.filter(
+        commits,
+        commit ->
+            timeline.isEmpty()
+                || commit.timeline().isEmpty()
+                || commit.timeline().equals(timeline));
   }
 
   /** The pauses of {@code former} that would justify a ballot with this timeout in seconds. */

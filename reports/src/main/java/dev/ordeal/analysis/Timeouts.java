@@ -3,6 +3,7 @@ package dev.ordeal.analysis;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.evidence.Views;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +32,11 @@ public final class Timeouts {
 
   private static boolean isSilent(Run run, Span span, long maxNs) {
     List<Long> answers =
-        run.evidence()
-            .of(Event.ServerSample.class)
-            .filter(sample -> sample.node().equals(span.node()) && sample.reach() != Reach.SILENT)
-            .map(Event::atNs)
-            .filter(at -> span.overlaps(at, at))
-            .toList();
+        Views.map(
+            Views.filter(
+                run.serverSamples(span.node(), span.fromNs(), span.toNs()),
+                sample -> sample.reach() != Reach.SILENT),
+            Event::atNs);
     long last = span.fromNs();
     for (long at : answers) {
       if (at - last > maxNs) {
@@ -57,7 +57,7 @@ public final class Timeouts {
    */
   public static List<Span> hidingCommits(Run run, String node, long maxNs) {
     List<Event.CommitProbe> probes =
-        run.evidence().of(Event.CommitProbe.class).filter(p -> p.node().equals(node)).toList();
+        Views.filter(run.evidence().list(Event.CommitProbe.class), p -> p.node().equals(node));
     List<Span> found = new ArrayList<>();
     int first = 0;
     while (first < probes.size()) {
@@ -92,7 +92,7 @@ public final class Timeouts {
    */
   private static boolean isStopping(Run run, Span span, long maxNs) {
     long knownUntilNs = span.fromNs();
-    for (var sample : run.evidence().of(Event.AgentSample.class).toList()) {
+    for (var sample : run.evidence().list(Event.AgentSample.class)) {
       long delayNs = sample.role().equals(Optional.of("replica")) ? maxNs : 0;
       if (sample.node().equals(span.node())
           && sample.state().equals(Optional.of("stopping"))

@@ -25,13 +25,12 @@ public record WriteLatency(Histogram nanos, long unacknowledged) {
     run.acknowledgedWrites()
         .forEach(write -> nanos.recordValue(Math.max(0, write.atNs() - write.scheduledNs())));
     return new WriteLatency(
-        nanos, run.operations().stream().filter(WriteLatency::isUnacknowledged).count());
+        nanos, run.writes().stream().filter(WriteLatency::isUnacknowledged).count());
   }
 
   /** A compare-and-set that found another value counts as answered. */
   private static boolean isUnacknowledged(Event.ClientOperation operation) {
-    return Run.isPrimaryWrite(operation)
-        && operation.outcome() != ClientOutcome.OK
+    return operation.outcome() != ClientOutcome.OK
         && !operation.error().equals(Optional.of(Event.ClientOperation.MISMATCH));
   }
 

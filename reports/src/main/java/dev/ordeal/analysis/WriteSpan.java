@@ -5,9 +5,11 @@ import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.evidence.Views;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -27,22 +29,23 @@ public record WriteSpan(
   /** An acknowledged write of a probe or a client; {@code timeline} if known. */
   public record Commit(String node, long sentNs, long atNs, Optional<Integer> timeline) {}
 
-  private record Attempt(long sentNs, long atNs, boolean committed) {}
-
   static List<Commit> commits(Evidence evidence) {
-    List<Commit> commits = new ArrayList<>();
-    evidence
-        .of(Event.CommitProbe.class)
-        .filter(probe -> probe.result() == CommitResult.COMMITTED)
-        .forEach(p -> commits.add(new Commit(p.node(), p.sentNs(), p.atNs(), p.timeline())));
-    evidence
-        .of(Event.ClientOperation.class)
-        .filter(o -> o.outcome() == ClientOutcome.OK && isWrite(o.kind()))
-        .forEach(o ->
-            o.servedBy()
-                .ifPresent(n -> commits.add(new Commit(n, o.sentNs(), o.atNs(), o.timeline()))));
-    commits.sort(Comparator.comparingLong(Commit::atNs));
-    return commits;
+    List<Commit> ofProbes =
+        Views.map(
+            Views.filter(
+                evidence.list(Event.CommitProbe.class),
+                probe -> probe.result() == CommitResult.COMMITTED),
+            p -> new Commit(p.node(), p.sentNs(), p.atNs(), p.timeline()));
+    List<Commit> ofClients =
+        Views.map(
+            Views.filter(
+                evidence.list(Event.ClientOperation.class),
+                o ->
+                    o.outcome() == ClientOutcome.OK
+                        && isWrite(o.kind())
+                        && o.servedBy().isPresent()),
+            o -> new Commit(o.servedBy().orElseThrow(), o.sentNs(), o.atNs(), o.timeline()));
+    return Views.sort(Views.concat(ofProbes, ofClients), Commit::atNs);
   }
 
   /** Whether the operation changes data. */
@@ -54,55 +57,38 @@ public record WriteSpan(
   }
 
   static List<WriteSpan> of(Evidence evidence, List<Commit> commits) {
-    TreeMap<String, List<Attempt>> byNode = new TreeMap<>();
+    List<Event.CommitProbe> failures =
+        Views.sort(
+            Views.filter(
+                evidence.list(Event.CommitProbe.class),
+                probe -> probe.result() != CommitResult.COMMITTED),
+            Event::atNs);
+    List<WriteSpan> spans = new ArrayList<>();
+    Map<String, WriteSpan> open = new TreeMap<>();
+    int next = 0;
     for (Commit commit : commits) {
-      byNode
-          .computeIfAbsent(commit.node(), node -> new ArrayList<>())
-          .add(new Attempt(commit.sentNs(), commit.atNs(), true));
-    }
-    evidence
-        .of(Event.CommitProbe.class)
-        .filter(probe -> probe.result() != CommitResult.COMMITTED)
-        .forEach(probe ->
-            byNode
-                .computeIfAbsent(probe.node(), node -> new ArrayList<>())
-                .add(new Attempt(probe.sentNs(), probe.atNs(), false)));
-    List<WriteSpan> spans = new ArrayList<>();
-    byNode.forEach((node, attempts) -> spans.addAll(spans(node, attempts)));
-    spans.sort(Comparator.comparingLong(WriteSpan::firstSentNs));
-    return spans;
-  }
-
-  private static List<WriteSpan> spans(String node, List<Attempt> attempts) {
-    attempts.sort(Comparator.comparingLong(Attempt::atNs));
-    List<WriteSpan> spans = new ArrayList<>();
-    List<Attempt> committed = new ArrayList<>();
-    for (Attempt attempt : attempts) {
-      if (attempt.committed()) {
-        committed.add(attempt);
-      } else {
-        addSpan(node, committed, spans);
+      while (next < failures.size() && failures.get(next).atNs() < commit.atNs()) {
+        Optional.ofNullable(open.remove(failures.get(next++).node())).ifPresent(spans::add);
       }
+      open.merge(
+          commit.node(),
+          new WriteSpan(
+              commit.node(), commit.sentNs(), commit.atNs(), commit.sentNs(), commit.atNs(), 1),
+          WriteSpan::followedBy);
     }
-    addSpan(node, committed, spans);
+    spans.addAll(open.values());
+    spans.sort(Comparator.comparingLong(WriteSpan::firstSentNs).thenComparing(WriteSpan::node));
     return spans;
   }
 
-  private static void addSpan(String node, List<Attempt> committed, List<WriteSpan> spans) {
-    if (committed.isEmpty()) {
-      return;
-    }
-    long lastSent = committed.stream().mapToLong(Attempt::sentNs).max().orElseThrow();
-    long firstSent = committed.stream().mapToLong(Attempt::sentNs).min().orElseThrow();
-    spans.add(
-        new WriteSpan(
-            node,
-            firstSent,
-            committed.getFirst().atNs(),
-            lastSent,
-            committed.getLast().atNs(),
-            committed.size()));
-    committed.clear();
+  private WriteSpan followedBy(WriteSpan later) {
+    return new WriteSpan(
+        node,
+        Math.min(firstSentNs, later.firstSentNs),
+        firstAtNs,
+        Math.max(lastSentNs, later.lastSentNs),
+        later.lastAtNs,
+        writes + later.writes);
   }
 
   /** Whether there is an instant at which the node certainly accepted writes. */

@@ -29,6 +29,11 @@ public record ObservedFact(State state, OptionalDouble value, Optional<String> g
     return new ObservedFact(state, state == State.UNKNOWN ? OptionalDouble.empty() : value, gap);
   }
 
+  /** Whether the true value may be greater. */
+  public boolean isLowerBound() {
+    return value.isPresent() && isIncomplete();
+  }
+
   long count() {
     return Math.round(value.orElse(0));
   }

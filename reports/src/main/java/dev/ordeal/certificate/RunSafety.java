@@ -41,7 +41,7 @@ public record RunSafety(
             .filter(each -> each.outcome() != Outcome.PASS)
             .map(Verdict::promise)
             .toList();
-    return of(Safety.of(evidence), !notHeld.contains("story"), notHeld, false);
+    return of(Safety.of(evidence), true, notHeld, false);
   }
 
   /**
@@ -171,5 +171,18 @@ public record RunSafety(
 
   boolean isSplitForbidden() {
     return forbidding.contains(Safety.LEADERS);
+  }
+
+  /** The findings of the runs together, in whose headlines a loss has its number. */
+  public static List<SafetyFinding> headlines(List<RunSafety> runs) {
+    return SafetyFinding.ofRuns(runs).stream().map(each -> SafetyText.counted(each, runs)).toList();
+  }
+
+  /** Whether {@code finding} is a loss or a split brain that no promise forbids. */
+  public boolean isAllowedHarm(SafetyFinding finding) {
+    return finding.outcome() == Outcome.FAIL
+        && !(finding.name().equals(SafetyFinding.SPLIT_BRAIN)
+            ? isSplitForbidden()
+            : isLossForbidden());
   }
 }

@@ -3,7 +3,6 @@ package dev.ordeal.certificate;
 import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Outage;
-import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.SafetyFact;
@@ -77,9 +76,7 @@ public record SafetyDetails(
           .forEach(reason -> reasons.merge(fact, reason, (one, next) -> one + "; " + next));
     }
     Found time =
-        reasons.containsKey(SafetyFact.TIME_WITHOUT_WRITES)
-            ? Found.UNKNOWN
-            : proven(outage, measured);
+        reasons.containsKey(SafetyFact.TIME_WITHOUT_WRITES) ? Found.UNKNOWN : Found.of(outage);
     if (run.operations().stream().anyMatch(each -> WriteSpan.isWrite(each.kind()))) {
       addGap(SafetyFact.TIME_WITHOUT_WRITES, outage, reasons);
       addGap(SafetyFact.LOST_WRITES, lost, reasons);
@@ -90,11 +87,6 @@ public record SafetyDetails(
       if (application.isEmpty()) {
         reasons.putIfAbsent(SafetyFact.LOST_WRITES, reason);
       }
-    }
-    Optional<String> healing = OutageAtHealing.explain(measured);
-    if (time.outcome() == Outcome.PASS && healing.isPresent()) {
-      time = new Found(Outcome.INCONCLUSIVE, time.value());
-      reasons.put(SafetyFact.TIME_WITHOUT_WRITES, healing.get());
     }
     application.ifPresent(verdict -> addGap(SafetyFact.LOST_WRITES, verdict, reasons));
     addGap(SafetyFact.TWO_PRIMARIES, leaders, reasons);
@@ -147,17 +139,6 @@ public record SafetyDetails(
                         > USUAL_PAUSE_NS)
                 .isPresent();
     return isEarlier ? fromSteps : run;
-  }
-
-  /** An inconclusive figure is a lower limit if the evidence would break any shorter bound. */
-  private static Found proven(Verdict outage, Run run) {
-    Found found = Found.of(outage);
-    Duration shorter = Duration.ofNanos(Math.round(found.value().orElse(0) * 1e9) - 1);
-    return outage.outcome() == Outcome.PASS
-            || (shorter.isPositive()
-                && Judge.judge(new WritesOut(shorter), run).outcome() == Outcome.FAIL)
-        ? found
-        : Found.UNKNOWN;
   }
 
   private static void addGap(SafetyFact fact, Verdict verdict, Map<SafetyFact, String> reasons) {

@@ -209,6 +209,12 @@ final class SafetyText {
             most > 0 ? LOSS : BRIEF_DAMAGE);
   }
 
+  static SafetyFinding counted(SafetyFinding finding, List<RunSafety> runs) {
+    return finding.brief().equals(LOSS)
+        ? new SafetyFinding(finding.name(), finding.outcome(), finding.text(), loss(runs))
+        : finding;
+  }
+
   private static String loss(List<RunSafety> runs) {
     long lost = runs.stream().mapToLong(run -> run.lostWrites().count()).sum();
     long application = runs.stream().mapToLong(RunSafety::lostByApplication).sum();

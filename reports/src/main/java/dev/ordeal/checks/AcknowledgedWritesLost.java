@@ -7,11 +7,13 @@ import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.world.DurationText;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -47,9 +49,9 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
     List<Event.ClientOperation> appends =
-        run.operations().stream().filter(o -> o.kind() == OperationKind.APPEND).toList();
+        Views.filter(run.operations(), o -> o.kind() == OperationKind.APPEND);
     List<Event.ClientOperation> acknowledged =
-        appends.stream().filter(o -> o.outcome() == ClientOutcome.OK).toList();
+        Views.filter(appends, o -> o.outcome() == ClientOutcome.OK);
     findings.needAtLeast(LEAST_APPENDS, acknowledged.size(), "writes were acknowledged");
     findings.figure("writes acknowledged", acknowledged.size(), "1");
     Optional<HeldAtTheEnd> end = HeldAtTheEnd.of(run);
@@ -63,10 +65,10 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
           held.leader()
               + " was still in recovery at the end of the run, so it may hold commits that it had"
               + " not replayed yet");
-      findings.figure("writes lost", Double.NaN, "1");
+      findings.harm("writes lost", Double.NaN, "1");
       return findings.verdict("");
     }
-    for (String writer : new TreeSet<>(acknowledged.stream().map(o -> o.key()).toList())) {
+    for (String writer : new TreeSet<>(Views.map(acknowledged, o -> o.key()))) {
       if (!held.rows().containsKey(writer)) {
         findings.gap(
             "The rows of writer %s on %s were not read at the end of the run"
@@ -86,7 +88,7 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
     String leader = held.leader();
     List<Event.ClientOperation> lost = LostWrites.ofClients(run);
     boolean isCounted = !lost.isEmpty() || acknowledged.stream().allMatch(held::knows);
-    findings.figure("writes lost", isCounted ? lost.size() : Double.NaN, "1");
+    findings.harm("writes lost", isCounted ? lost.size() : Double.NaN, "1");
     String sentence = "No acknowledged write is missing on " + leader;
     if (!lost.isEmpty()) {
       var first = lost.getFirst();
@@ -99,7 +101,11 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
                   CheckText.from(first.atNs(), last.atNs()),
                   String.join(
                       " and ",
-                      new TreeSet<>(lost.stream().flatMap(o -> o.servedBy().stream()).toList())));
+                      lost.stream()
+                          .flatMap(o -> o.servedBy().stream())
+                          .distinct()
+                          .sorted()
+                          .toList()));
       findings.seconds("first to last lost write", last.atNs() - first.atNs());
       Optional<FaultSpan> next =
           run.faults().stream().filter(f -> f.startNs() >= first.atNs()).findFirst();
@@ -146,19 +152,18 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
   private static void judgeFailedWrites(
       List<Event.ClientOperation> appends, HeldAtTheEnd held, Findings findings) {
     String leader = held.leader();
-    TreeMap<String, TreeSet<Long>> possible = new TreeMap<>();
-    appends.stream()
-        .filter(o -> o.outcome() != ClientOutcome.DEFINITE)
-        .forEach(o ->
-            o.value()
-                .ifPresent(v -> possible.computeIfAbsent(o.key(), k -> new TreeSet<>()).add(v)));
+    record Row(String writer, Optional<Long> number) {}
+    Set<Row> unexplained = new HashSet<>();
+    List<Event.ClientOperation> suspects =
+        Views.filter(appends, o -> o.outcome() == ClientOutcome.DEFINITE && held.has(o));
+    suspects.forEach(o -> unexplained.add(new Row(o.key(), o.value())));
+    if (!suspects.isEmpty()) {
+      appends.stream()
+          .filter(o -> o.outcome() != ClientOutcome.DEFINITE)
+          .forEach(o -> unexplained.remove(new Row(o.key(), o.value())));
+    }
     List<Event.ClientOperation> present =
-        appends.stream()
-            .filter(o -> o.outcome() == ClientOutcome.DEFINITE && o.value().isPresent())
-            .filter(held::has)
-            .filter(o ->
-                !possible.getOrDefault(o.key(), new TreeSet<>()).contains(o.value().orElseThrow()))
-            .toList();
+        Views.filter(suspects, o -> unexplained.contains(new Row(o.key(), o.value())));
     findings.figure("writes that failed and are there", present.size(), "1");
     if (!present.isEmpty()) {
       var first = present.getFirst();

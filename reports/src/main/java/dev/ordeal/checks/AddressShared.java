@@ -5,6 +5,7 @@ import dev.ordeal.analysis.Span;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Sensor;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.names.Internal;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
@@ -42,17 +43,15 @@ public record AddressShared(Duration atMost) implements Check {
     List<Span> possible = new ArrayList<>();
     for (String member : candidates(run)) {
       List<Event.AddressSample> samples =
-          run.evidence()
-              .of(Event.AddressSample.class)
-              .filter(each -> each.member().equals(member))
-              .toList();
+          Views.filter(
+              run.evidence().list(Event.AddressSample.class), each -> each.member().equals(member));
       var judged = new Span(member, run.startOf(Phase.WARM_UP).orElse(0L), run.settledNs());
       findings.needSensor(Sensor.ADDRESS, member, judged.fromNs(), judged.toNs());
       certain.addAll(certainlyHeld(samples));
       possible.addAll(possiblyHeld(samples, judged));
     }
     Optional<Span> shared = longestOverlap(certain);
-    findings.seconds("address shared", shared.map(Span::lengthNs).orElse(0L));
+    findings.harmSeconds("address shared", shared.map(Span::lengthNs).orElse(0L));
     shared
         .filter(this::isTooLong)
         .ifPresent(span ->

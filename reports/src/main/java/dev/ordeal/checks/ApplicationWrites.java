@@ -3,6 +3,7 @@ package dev.ordeal.checks;
 import dev.ordeal.analysis.LostWrites;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Evidence;
 import dev.ordeal.names.Internal;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -56,7 +57,7 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
   @Override
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
-    List<Event.ApplicationCall> calls = run.evidence().of(Event.ApplicationCall.class).toList();
+    List<Event.ApplicationCall> calls = run.evidence().list(Event.ApplicationCall.class);
     findings.needAtLeast(
         LEAST_CALLS,
         calls.stream().filter(call -> call.error().isEmpty()).count(),
@@ -82,7 +83,7 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
                 : LostWrites.ofApplication(run).stream())
             .sorted(Comparator.comparingLong(Event.ApplicationCall::number))
             .toList();
-    findings.figure("application writes " + kind.word(), found.size(), "1");
+    findings.harm("application writes " + kind.word(), found.size(), "1");
     String sentence =
         "The writes of %d of the application's %d calls were %s"
             .formatted(found.size(), calls.size(), kind.word());
@@ -96,5 +97,16 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
       findings.violation(sentence + "; the scenario expects at least " + atLeast);
     }
     return findings.verdict(sentence);
+  }
+
+  /**
+   * False for an application in a test that has no read-back, which shows only when it is asked.
+   */
+  @Internal
+  public static boolean wasReadBackTried(Evidence evidence) {
+    return evidence.of(Event.ApplicationRows.class).findAny().isPresent()
+        || evidence
+            .of(Event.Note.class)
+            .anyMatch(note -> note.words().startsWith(READ_BACK_FAILED));
   }
 }

@@ -72,7 +72,7 @@ public record ChangesSkipped(long atMost) implements Check {
       findings.gap("The consumer received none of the acknowledged writes that are present");
     }
     findings.figure("changes received", received.size(), "1");
-    findings.figure("changes skipped", skipped.size(), "1");
+    findings.harm("changes skipped", skipped.size(), "1");
     String sentence =
         "The consumer of slot %s received %d acknowledged writes and skipped %d"
             .formatted(first.get().slot(), received.size(), skipped.size());

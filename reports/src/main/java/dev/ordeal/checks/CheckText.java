@@ -39,4 +39,9 @@ final class CheckText {
     }
     return atLeast == 0 ? "at most " + atMost : atLeast + " to " + atMost;
   }
+
+  /** The clause with a capital letter. */
+  static String sentence(String clause) {
+    return Character.toUpperCase(clause.charAt(0)) + clause.substring(1);
+  }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.world.DurationText;
@@ -69,6 +70,7 @@ public record ClientsServedAgain(Duration within) implements Check {
     List<Wait> late = waits.stream().filter(wait -> wait.nanos() > within.toNanos()).toList();
     if (!late.isEmpty()) {
       Wait last = late.getLast();
+      findings.tooSlow(unserved == 0 ? last.nanos() : Long.MAX_VALUE, within);
       findings.violation(
           "%d of %d interrupted clients were not served again %s; %s %s after the fault"
               .formatted(
@@ -83,11 +85,18 @@ public record ClientsServedAgain(Duration within) implements Check {
           last.sinceNs,
           last.event.atNs());
     }
+    if (!waits.isEmpty()) {
+      // A client notices the loss only at its next query, so later waits say nothing about the
+      // healing.
+      OutageAtHealing.explain(run, waits.getFirst().sinceNs, waits.getFirst().event.atNs())
+          .map(CheckText::sentence)
+          .ifPresent(findings::gap);
+    }
     findings.figure("interrupted clients", waits.size(), "1");
     if (unserved > 0) {
       findings.gap(unserved + " clients were still waiting when the run ended");
       findings.figure("never served again", unserved, "1");
-      findings.seconds("longest wait so far", waits.getLast().nanos());
+      findings.harmSeconds("longest wait so far", waits.getLast().nanos());
     } else if (!waits.isEmpty()) {
       addDistribution(waits, findings);
     }
@@ -138,7 +147,7 @@ public record ClientsServedAgain(Duration within) implements Check {
           "p" + percent + " served again",
           sorted.get(Math.ceilDiv(sorted.size() * percent, 100) - 1).nanos());
     }
-    findings.seconds("last served again", sorted.getLast().nanos());
+    findings.harmSeconds("last served again", sorted.getLast().nanos());
   }
 
   private static void addLogins(List<Event.ClientInterrupted> events, Findings findings) {

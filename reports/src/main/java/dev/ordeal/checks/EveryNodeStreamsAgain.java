@@ -68,7 +68,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
       // The last leader seen may have been replaced.
       return findings.verdict("");
     }
-    var leaderSamples = samples(evidence, leader.get(), from, to);
+    var leaderSamples = run.serverSamples(leader.get(), from, to);
     Optional<Integer> timeline = timeline(leaderSamples);
     findings.needSensor(Sensor.SERVER, leader.get(), from, to);
     if (timeline.isEmpty()) {
@@ -81,7 +81,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
       if (node.equals(leader.get()) || timeline.isEmpty()) {
         continue;
       }
-      var samples = samples(evidence, node, from, to);
+      var samples = run.serverSamples(node, from, to);
       if (ArchiveFedStandbys.includes(evidence, node)
           && samples.stream().noneMatch(sample -> sample.streaming().orElse(false))) {
         restoring.add(node);
@@ -101,9 +101,9 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
         slowest = Math.max(slowest, judgeNode(node, samples, comparison, from, to, findings));
       }
     }
-    findings.seconds("recovery from heal", slowest - from);
+    findings.harmSeconds("recovery from heal", slowest - from);
     long fault = run.firstFaultNs().orElse(from);
-    findings.seconds("recovery from fault", slowest - fault);
+    findings.harmSeconds("recovery from fault", slowest - fault);
     return findings.verdict(
         "Every replica was streaming from %s again %s after the last fault was healed"
                 .formatted(leader.get(), DurationText.of(slowest - from))
@@ -118,7 +118,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
    * The last position of the primary up to {@code ns}, or its first one if it was promoted later.
    */
   private static Optional<Lsn> positionAt(Run run, String leader, int timeline, long ns) {
-    return samples(run.evidence(), leader, 0, run.settledNs()).stream()
+    return run.serverSamples(leader, 0, run.settledNs()).stream()
         .filter(sample -> sample.role().equals(Optional.of(Role.PRIMARY.name())))
         .filter(sample -> sample.timeline().equals(Optional.of(timeline)))
         .reduce((earlier, later) -> later.atNs() <= ns ? later : earlier)
@@ -138,14 +138,6 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
         .filter(s -> LeaderComparison.position(s).filter(at -> at.compareTo(goal) > 0).isPresent())
         .map(Event.ServerSample::atNs)
         .findFirst();
-  }
-
-  private static List<Event.ServerSample> samples(
-      Evidence evidence, String node, long from, long to) {
-    return evidence
-        .of(Event.ServerSample.class)
-        .filter(s -> s.node().equals(node) && from <= s.atNs() && s.atNs() <= to)
-        .toList();
   }
 
   private static Optional<Integer> timeline(List<Event.ServerSample> samples) {
@@ -187,6 +179,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
     boolean isObserved = !timedOutSince && until - lastSeenBehind <= Findings.MAX_SILENCE_NS;
     long provenLate = isObserved ? until : lastSeenBehind;
     if (provenLate - from > within.toNanos()) {
+      findings.tooSlow(streams ? provenLate - from : Long.MAX_VALUE, within);
       String sentence =
           streams
               ? "%s resumed streaming on timeline %d only %s after the last fault was healed at %s"

@@ -67,7 +67,7 @@ public record FalseFailovers(long atMost) implements Check {
     if (unjustified + doubtful.size() > atMost) {
       doubtful.forEach(findings::gap);
     }
-    findings.figure("false failovers", unjustified, "1");
+    findings.harm("false failovers", unjustified, "1");
     findings.figure("leader changes", handovers.size(), "1");
     LeaderKeyHandovers.needWatch(findings, run);
     return findings.verdict(

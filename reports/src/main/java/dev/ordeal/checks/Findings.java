@@ -1,15 +1,21 @@
 package dev.ordeal.checks;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.PriorFailover;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.world.DurationText;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Collects what a check finds: violations, gaps in the evidence, witnesses and figures. A violation
@@ -27,6 +33,8 @@ final class Findings {
   private final Map<Silence, List<String>> silent = new LinkedHashMap<>();
   private final List<Witness> witnesses = new ArrayList<>();
   private final List<Figure> figures = new ArrayList<>();
+  private final Set<String> harms = new HashSet<>();
+  private final List<Boolean> excusedByOverload = new ArrayList<>();
 
   /** A period without samples; all targets with the same period share a sentence. */
   private record Silence(Sensor sensor, long fromNs, long toNs) {}
@@ -69,6 +77,15 @@ final class Findings {
     witness(sentence, nodes, fromNs, toNs);
   }
 
+  /**
+   * Says that the violations are a time of {@code measuredNs}, which a shortage of CPUs may
+   * explain.
+   */
+  void tooSlow(long measuredNs, Duration bound) {
+    excusedByOverload.add(
+        Overload.of(run).filter(overload -> overload.mayExplain(measuredNs, bound)).isPresent());
+  }
+
   void gap(String reason) {
     gaps.add(reason);
   }
@@ -79,6 +96,22 @@ final class Findings {
 
   void figure(String name, double value, String unit) {
     figures.add(new Figure(name, value, unit));
+  }
+
+  /** A figure that more evidence could only raise, so that any gap makes it a lower bound. */
+  void harm(String name, double value, String unit) {
+    harms.add(name);
+    figure(name, value, unit);
+  }
+
+  void harmSeconds(String name, long nanos) {
+    harm(name, nanos / 1e9, "s");
+  }
+
+  /** Notes why the run cannot show the fact, if it says so. */
+  void need(SafetyFact fact) {
+    CoverageNotes.obstacles(fact, run.evidence())
+        .forEach(reason -> gap("This cannot be observed: " + reason));
   }
 
   void seconds(String name, long nanos) {
@@ -156,6 +189,12 @@ final class Findings {
 
   /** The verdict; {@code held} is the explanation of a pass. */
   Verdict verdict(String held) {
+    boolean isComplete = gaps.isEmpty() && silent.isEmpty();
+    if (!excusedByOverload.isEmpty() && !excusedByOverload.contains(false)) {
+      gaps.addFirst("The machine was overloaded, which may explain this time");
+      gaps.addAll(1, violations);
+      violations.clear();
+    }
     if (violations.isEmpty()) {
       addSilencesAsGaps();
     }
@@ -168,7 +207,14 @@ final class Findings {
           case PASS -> List.of(held);
         };
     return new Verdict(
-        check.promise(), check.bound(), outcome, sentences(sentences), witnesses, figures);
+        check.promise(),
+        check.bound(),
+        outcome,
+        sentences(sentences),
+        witnesses,
+        figures.stream()
+            .map(each -> isComplete || !harms.contains(each.name()) ? each : each.asLowerBound())
+            .toList());
   }
 
   private static String sentences(List<String> sentences) {

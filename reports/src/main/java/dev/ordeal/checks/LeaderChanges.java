@@ -43,7 +43,7 @@ public record LeaderChanges(long atLeast, long atMost) implements Check {
         findings.violation(sentence);
       }
     }
-    findings.figure("leader changes", handovers.size(), "1");
+    findings.harm("leader changes", handovers.size(), "1");
     LeaderKeyHandovers.needWatch(findings, run);
     String changes = "The leader key passed to another node " + CheckText.times(handovers.size());
     Verdict seen = findings.verdict(changes);

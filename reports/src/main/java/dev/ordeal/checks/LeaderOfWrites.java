@@ -1,11 +1,13 @@
 package dev.ordeal.checks;
 
+import dev.ordeal.analysis.Readings;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
 import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Event.AgentSample;
 import dev.ordeal.evidence.Event.ClientOperation;
 import dev.ordeal.evidence.LeaderSource;
+import dev.ordeal.evidence.Views;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,36 +54,32 @@ interface LeaderOfWrites {
    * uncontested claim counts for up to 5 s, since a busy agent misses samples.
    */
   private static LeaderOfWrites byAgents(Run run) {
-    Map<String, TreeMap<Long, Boolean>> claims = new TreeMap<>();
-    run.evidence()
-        .of(AgentSample.class)
-        .forEach(sample ->
-            sample
-                .primaryStatus()
-                .ifPresent(status ->
-                    claims
-                        .computeIfAbsent(sample.node(), _ -> new TreeMap<>())
-                        .put(sample.atNs(), status == LEADER_STATUS)));
+    var claims =
+        new Readings<>(
+            Views.filter(
+                run.evidence().list(AgentSample.class),
+                sample -> sample.primaryStatus().isPresent()),
+            AgentSample::node,
+            AgentSample::atNs);
     return (node, write) -> {
-      TreeMap<Long, Boolean> own = claims.getOrDefault(node, new TreeMap<>());
-      Around near = Around.of(own, write, Findings.MAX_SILENCE_NS);
+      Around near = Around.of(claims, node, write, Findings.MAX_SILENCE_NS);
       if (near.hasClaim()) {
         boolean isContested =
-            claims.entrySet().stream()
-                .filter(rival -> !rival.getKey().equals(node))
-                .map(rival -> Around.of(rival.getValue(), write, Findings.MAX_SILENCE_NS))
+            claims.targets().stream()
+                .filter(rival -> !rival.equals(node))
+                .map(rival -> Around.of(claims, rival, write, Findings.MAX_SILENCE_NS))
                 .anyMatch(near::claimsWith);
         return isContested ? Answer.UNKNOWN : Answer.YES;
       }
       List<Around> all =
-          claims.values().stream()
-              .map(each -> Around.of(each, write, Findings.MAX_SILENCE_NS))
+          claims.targets().stream()
+              .map(each -> Around.of(claims, each, write, Findings.MAX_SILENCE_NS))
               .toList();
       if (near.areBoth(false) || all.stream().anyMatch(each -> each.areBoth(true))) {
         return Answer.NO;
       }
       return all.stream().noneMatch(Around::hasClaim)
-              && Around.of(own, write, LONGEST_BUSY_NS).hasClaim()
+              && Around.of(claims, node, write, LONGEST_BUSY_NS).hasClaim()
           ? Answer.YES
           : Answer.UNKNOWN;
     };
@@ -89,17 +87,18 @@ interface LeaderOfWrites {
 
   /** The claims of an agent next to a write; empty if there was none for too long. */
   record Around(Optional<Boolean> before, Optional<Boolean> after) {
-    static Around of(TreeMap<Long, Boolean> claims, ClientOperation write, long withinNs) {
+    static Around of(
+        Readings<AgentSample> claims, String node, ClientOperation write, long withinNs) {
       return new Around(
-          near(Optional.ofNullable(claims.floorEntry(write.atNs())), write.sentNs(), withinNs),
-          near(Optional.ofNullable(claims.higherEntry(write.atNs())), write.atNs(), withinNs));
+          near(claims.upTo(node, write.atNs()), write.sentNs(), withinNs),
+          near(claims.after(node, write.atNs()), write.atNs(), withinNs));
     }
 
-    private static Optional<Boolean> near(
-        Optional<Map.Entry<Long, Boolean>> claim, long ns, long withinNs) {
+    private static Optional<Boolean> near(Optional<AgentSample> claim, long ns, long withinNs) {
       return claim
-          .filter(each -> Math.abs(each.getKey() - ns) <= withinNs)
-          .map(Map.Entry::getValue);
+          .filter(each -> Math.abs(each.atNs() - ns) <= withinNs)
+          .flatMap(AgentSample::primaryStatus)
+          .map(status -> status == LEADER_STATUS);
     }
 
     boolean hasClaim() {

@@ -85,7 +85,7 @@ public record LeaderWhenPossible(Duration within) implements Check {
       }
     }
     long longest = vacancies.stream().mapToLong(Vacancy::lengthNs).max().orElse(0);
-    findings.seconds("longest wait for a possible leader", longest);
+    findings.harmSeconds("longest wait for a possible leader", longest);
     return findings.verdict(
         "No primary was missing for more than %s while an election was possible"
             .formatted(DurationText.seconds(longest)));

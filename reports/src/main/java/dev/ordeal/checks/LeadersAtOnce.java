@@ -1,6 +1,7 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.analysis.Span;
 import dev.ordeal.analysis.Takeovers;
 import dev.ordeal.analysis.Timeouts;
@@ -51,10 +52,11 @@ public record LeadersAtOnce(int atMost) implements Check {
   public Verdict judge(Run run) {
     Evidence evidence = run.evidence();
     var findings = new Findings(this, run);
+    findings.need(SafetyFact.TWO_PRIMARIES);
     int most = judgeOverlaps(run, findings);
     judgeHandovers(run, findings);
     judgeTimelines(run, findings);
-    findings.figure("leaders at once", most, "1");
+    findings.harm("leaders at once", most, "1");
     if (run.writeSpans().isEmpty()) {
       findings.gap("No node was seen to commit a write");
     } else {
@@ -76,9 +78,7 @@ public record LeadersAtOnce(int atMost) implements Check {
   private void needAnswers(Run run, String node, long fromNs, Findings findings) {
     for (Span silent : Timeouts.hidingCommits(run, node, Findings.MAX_SILENCE_NS)) {
       long others =
-          run.commits().stream()
-              .filter(commit ->
-                  commit.atNs() >= fromNs && silent.overlaps(commit.atNs(), commit.atNs()))
+          run.commits(Math.max(fromNs, silent.fromNs()), silent.toNs()).stream()
               .map(WriteSpan.Commit::node)
               .filter(other -> !other.equals(node))
               .distinct()

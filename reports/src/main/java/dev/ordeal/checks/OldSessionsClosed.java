@@ -81,7 +81,7 @@ public record OldSessionsClosed(Duration within) implements Check {
       findings.gap(
           "No long-lived session was served by a node that lost the leader key" + exception);
     } else {
-      findings.seconds("slowest closing", slowest);
+      findings.harmSeconds("slowest closing", slowest);
     }
     findings.figure("old sessions", affected, "1");
     return findings.verdict(

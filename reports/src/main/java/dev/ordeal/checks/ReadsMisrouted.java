@@ -1,5 +1,6 @@
 package dev.ordeal.checks;
 
+import dev.ordeal.analysis.Readings;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
@@ -7,9 +8,7 @@ import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Sensor;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Holds if of the reads that were answered through the proxy's replica port, at most {@code atMost}
@@ -61,7 +60,9 @@ public record ReadsMisrouted(long atMost, boolean primaryAllowed) implements Che
     Evidence evidence = run.evidence();
     var findings = new Findings(this, run);
     List<Event.ClientOperation> reads = run.answered(Run.REPLICAS, OperationKind.READ_LATEST);
-    Map<String, TreeMap<Long, Event.AgentSample>> agents = agents(evidence);
+    var agents =
+        new Readings<>(
+            evidence.list(Event.AgentSample.class), Event.AgentSample::node, Event::atNs);
     List<Event.ClientOperation> misrouted = new ArrayList<>();
     List<Event.ClientOperation> doubtful = new ArrayList<>();
     long unknown = 0;
@@ -78,7 +79,7 @@ public record ReadsMisrouted(long atMost, boolean primaryAllowed) implements Che
         case UNKNOWN -> doubtful.add(read);
       }
     }
-    findings.figure("reads misrouted", misrouted.size(), "1");
+    findings.harm("reads misrouted", misrouted.size(), "1");
     findings.figure("reads answered", reads.size(), "1");
     findings.needAtLeast(LEAST_READS, reads.size(), "reads were answered through the replica port");
     if (unknown > 0) {
@@ -121,35 +122,22 @@ public record ReadsMisrouted(long atMost, boolean primaryAllowed) implements Che
     return mayHaveLed ? Health.UNKNOWN : asReplica;
   }
 
-  private static Map<String, TreeMap<Long, Event.AgentSample>> agents(Evidence evidence) {
-    Map<String, TreeMap<Long, Event.AgentSample>> agents = new TreeMap<>();
-    evidence
-        .of(Event.AgentSample.class)
-        .forEach(s -> agents.computeIfAbsent(s.node(), n -> new TreeMap<>()).put(s.atNs(), s));
-    return agents;
-  }
-
   private static Health health(
-      Run run,
-      Map<String, TreeMap<Long, Event.AgentSample>> agents,
-      Event.ClientOperation read,
-      String node) {
+      Run run, Readings<Event.AgentSample> agents, Event.ClientOperation read, String node) {
     if (run.leaders().heldThroughout(node, read.sentNs(), read.atNs())
         && run.silences().isWatched(read.sentNs(), read.atNs())) {
       return Health.UNHEALTHY;
     }
-    TreeMap<Long, Event.AgentSample> samples = agents.getOrDefault(node, new TreeMap<>());
-    Health before = health(Optional.ofNullable(samples.floorEntry(read.sentNs())), read.sentNs());
-    Health after = health(Optional.ofNullable(samples.ceilingEntry(read.atNs())), read.atNs());
+    Health before = health(agents.upTo(node, read.sentNs()), read.sentNs());
+    Health after = health(agents.after(node, read.atNs() - 1), read.atNs());
     if (before == Health.HEALTHY || after == Health.HEALTHY) {
       return Health.HEALTHY;
     }
     return before == after ? before : Health.UNKNOWN;
   }
 
-  private static Health health(Optional<Map.Entry<Long, Event.AgentSample>> nearest, long ns) {
+  private static Health health(Optional<Event.AgentSample> nearest, long ns) {
     return nearest
-        .map(Map.Entry::getValue)
         .filter(sample -> Math.abs(sample.atNs() - ns) <= Findings.MAX_SILENCE_NS)
         .flatMap(Event.AgentSample::replicaStatus)
         .map(status -> status == HEALTHY_STATUS ? Health.HEALTHY : Health.UNHEALTHY)

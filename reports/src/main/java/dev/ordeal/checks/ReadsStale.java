@@ -1,20 +1,18 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.HeldAtTheEnd;
+import dev.ordeal.analysis.Readings;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Holds if no read through the replica port missed a write that had been acknowledged more than
@@ -53,32 +51,30 @@ public record ReadsStale(Duration atMost) implements Check {
     Optional<HeldAtTheEnd> end = HeldAtTheEnd.of(run);
     Predicate<Event.ClientOperation> isKnown =
         write -> end.filter(held -> held.knows(write)).isPresent();
-    Map<String, NavigableMap<Long, Event.ClientOperation>> writes = new HashMap<>();
-    for (Event.ClientOperation write : run.answered(Run.PRIMARY, OperationKind.APPEND)) {
-      if (!isKnown.test(write) || end.orElseThrow().has(write)) {
-        writes
-            .computeIfAbsent(write.key(), _ -> new TreeMap<>())
-            .put(write.value().orElseThrow(), write);
-      }
-    }
+    var writes =
+        new Readings<>(
+            Views.filter(
+                run.answered(Run.PRIMARY, OperationKind.APPEND),
+                write -> !isKnown.test(write) || end.orElseThrow().has(write)),
+            Event.ClientOperation::key,
+            write -> write.value().orElseThrow());
     List<Event.ClientOperation> reads =
-        run.answered(Run.REPLICAS, OperationKind.READ_LATEST).stream()
-            .filter(read -> writes.containsKey(read.key()))
-            .toList();
+        Views.filter(
+            run.answered(Run.REPLICAS, OperationKind.READ_LATEST),
+            read -> writes.targets().contains(read.key()));
     findings.needAtLeast(LEAST_READS, reads.size(), "reads of acknowledged rows were answered");
+    Function<Event.ClientOperation, Optional<Miss>> missOf =
+        read ->
+            writes
+                .after(read.key(), read.value().orElse(0L))
+                .map(next -> new Miss(read, next))
+                .filter(miss -> miss.nanos() > 0);
     List<Miss> misses =
-        reads.stream()
-            .flatMap(read ->
-                Stream.ofNullable(
-                        writes
-                            .getOrDefault(read.key(), new TreeMap<>())
-                            .higherEntry(read.value().orElse(0L)))
-                    .map(next -> new Miss(read, next.getValue())))
-            .filter(miss -> miss.nanos() > 0)
-            .toList();
+        Views.map(
+            Views.filter(Views.map(reads, missOf), Optional::isPresent), Optional::orElseThrow);
     long stalest = misses.stream().mapToLong(Miss::nanos).max().orElse(0);
-    findings.seconds("stalest read", stalest);
-    List<Miss> late = misses.stream().filter(miss -> miss.nanos() > atMost.toNanos()).toList();
+    findings.harmSeconds("stalest read", stalest);
+    List<Miss> late = Views.filter(misses, miss -> miss.nanos() > atMost.toNanos());
     if (late.stream().anyMatch(miss -> !isKnown.test(miss.write))) {
       findings.gap("Reads missed old writes, and it is unknown whether a failover had lost those");
     }

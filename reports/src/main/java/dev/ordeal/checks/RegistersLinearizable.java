@@ -6,13 +6,15 @@ import dev.ordeal.checks.linearizability.RegisterOperation;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /**
  * Holds if the register reads, writes and compare-and-sets through the primary port are
@@ -29,7 +31,8 @@ import java.util.TreeMap;
  *
  * <p>Inconclusive if the search does not end within {@code limit}, or if fewer than 50 register
  * operations were answered. The limit is converted to steps, 100,000 per second and register, so
- * that the verdict does not depend on the machine.
+ * that the verdict does not depend on the machine. A long history gets them again for each 50,000
+ * operations.
  */
 public record RegistersLinearizable(Duration limit, UnacknowledgedReads unacknowledgedReads)
     implements Check {
@@ -62,28 +65,26 @@ public record RegistersLinearizable(Duration limit, UnacknowledgedReads unacknow
 
   private static final long LEAST_OPERATIONS = 50;
   private static final long STEPS_PER_SECOND = 100_000;
+  private static final int OPERATIONS_PER_LIMIT = 50_000;
 
   @Override
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
-    TreeMap<String, List<RegisterOperation>> histories = new TreeMap<>();
-    TreeMap<Long, Event.ClientOperation> operations = new TreeMap<>();
-    for (var operation : run.operations()) {
-      if (operation.path().equals(Run.PRIMARY)) {
-        asRegisterOperation(operation)
-            .ifPresent(o -> {
-              histories.computeIfAbsent(operation.key(), k -> new ArrayList<>()).add(o);
-              operations.put(operation.id(), operation);
-            });
-      }
-    }
-    long answered =
-        operations.values().stream().filter(o -> o.outcome() == ClientOutcome.OK).count();
+    List<Event.ClientOperation> operations =
+        Views.filter(
+            run.operations(),
+            o -> o.path().equals(Run.PRIMARY) && asRegisterOperation(o).isPresent());
+    SortedMap<String, List<Event.ClientOperation>> histories =
+        Views.group(operations, Event.ClientOperation::key);
+    long answered = operations.stream().filter(o -> o.outcome() == ClientOutcome.OK).count();
     findings.needAtLeast(LEAST_OPERATIONS, answered, "register operations were answered");
     findings.figure("register operations", operations.size(), "1");
     long steps = limit.toMillis() * STEPS_PER_SECOND / 1000;
     histories.forEach((register, history) -> {
-      switch (Linearization.search(judged(history), 0, steps)) {
+      switch (Linearization.search(
+          judged(history.stream().map(o -> asRegisterOperation(o).orElseThrow()).toList()),
+          0,
+          steps * Math.ceilDiv(history.size(), OPERATIONS_PER_LIMIT))) {
         case Linearization.Result.Found found -> {}
         case Linearization.Result.Unknown unknown ->
             findings.gap(
@@ -92,7 +93,9 @@ public record RegistersLinearizable(Duration limit, UnacknowledgedReads unacknow
                     + " reached its limit");
         case Linearization.Result.Impossible impossible -> {
           long id = impossible.stuckAt().id();
-          Optional.ofNullable(operations.get(id))
+          history.stream()
+              .filter(o -> o.id() == id)
+              .findFirst()
               .ifPresent(operation -> reportViolation(register, operation, findings));
         }
       }
@@ -106,20 +109,21 @@ public record RegistersLinearizable(Duration limit, UnacknowledgedReads unacknow
     if (unacknowledgedReads == UnacknowledgedReads.JUDGED) {
       return history;
     }
-    List<RegisterOperation> openWrites =
-        history.stream().filter(each -> each.returnedNs() == RegisterOperation.OPEN).toList();
+    Map<Long, Long> openSince =
+        history.stream()
+            .filter(each -> each.returnedNs() == RegisterOperation.OPEN)
+            .collect(
+                Collectors.toMap(RegisterOperation::value, RegisterOperation::calledNs, Math::min));
+    long firstNs = openSince.values().stream().min(Long::compare).orElse(RegisterOperation.OPEN);
     return history.stream()
-        .filter(each -> openWrites.stream().noneMatch(write -> mayDependOn(each, write)))
+        .filter(each ->
+            switch (each.kind()) {
+              case READ ->
+                  each.returnedNs() < openSince.getOrDefault(each.value(), RegisterOperation.OPEN);
+              case MISMATCH -> each.returnedNs() < firstNs;
+              case WRITE, COMPARE_AND_SET -> true;
+            })
         .toList();
-  }
-
-  private static boolean mayDependOn(RegisterOperation operation, RegisterOperation openWrite) {
-    boolean later = operation.returnedNs() >= openWrite.calledNs();
-    return switch (operation.kind()) {
-      case READ -> later && operation.value() == openWrite.value();
-      case MISMATCH -> later;
-      case WRITE, COMPARE_AND_SET -> false;
-    };
   }
 
   private static void reportViolation(

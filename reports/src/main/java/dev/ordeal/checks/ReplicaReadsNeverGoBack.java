@@ -53,7 +53,7 @@ public record ReplicaReadsNeverGoBack() implements Check {
       reads.sort(Comparator.comparingLong(Event.ClientOperation::sentNs));
       olderReads += countOlderReads(reads, findings);
     }
-    findings.figure("reads that went back", olderReads, "1");
+    findings.harm("reads that went back", olderReads, "1");
     return findings.verdict("No session read older data than it had read before");
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.world.DurationText;
@@ -21,8 +22,8 @@ import java.util.stream.Collectors;
  *
  * <p>Inconclusive if the application never worked, if no fault was applied or one could not be
  * healed, if fewer than 100 operations were scheduled, or fewer than two in the promised time, if
- * the verdict depends on which of two faults was the cause, or if the run ended while service was
- * degraded and before the time was up.
+ * the verdict depends on which of two faults was the cause, or if the run ended, or the final
+ * healing began, while service was degraded and before the time was up.
  */
 public record ServiceRestored(Duration within, double share) implements Check {
   private static final int LEAST_OPERATIONS = 100;
@@ -75,13 +76,19 @@ public record ServiceRestored(Duration within, double share) implements Check {
     List<Degradation> all = Degradation.all(run, share);
     Optional<Degradation> longest =
         all.stream().max(Comparator.comparingLong(Degradation::recoveryNs));
-    findings.seconds("service degraded", longest.map(Degradation::recoveryNs).orElse(0L));
+    findings.harmSeconds("service degraded", longest.map(Degradation::recoveryNs).orElse(0L));
     String sentence =
         longest
             .map(found -> judge(run, found, findings))
             .orElse(
                 "At least " + CheckText.percent(share) + " of the operations succeeded throughout");
     all.forEach(each -> needCause(each, findings));
+    all.stream()
+        .filter(Degradation::restored)
+        .flatMap(each -> OutageAtHealing.explain(run, each.fromNs(), each.toNs()).stream())
+        .distinct()
+        .map(CheckText::sentence)
+        .forEach(findings::gap);
     if (all.stream().anyMatch(each -> !each.restored())) {
       findings.gap("Service was still degraded when the run ended; let the scenario wait longer");
     }
@@ -113,6 +120,7 @@ public record ServiceRestored(Duration within, double share) implements Check {
     long judgedNs =
         Math.min(found.toNs(), run.unhealedNs().orElse(Long.MAX_VALUE)) - found.cause().atNs();
     if (judgedNs > within.toNanos()) {
+      findings.tooSlow(found.restored() ? judgedNs : Long.MAX_VALUE, within);
       findings.violation(recovery + "; the promise allows " + DurationText.of(within));
       findings.violation("It was " + degraded);
       commonestError(run, found)

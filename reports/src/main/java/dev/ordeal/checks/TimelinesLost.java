@@ -9,13 +9,13 @@ import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Sensor;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -60,9 +60,9 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
     List<Event.ClientOperation> acknowledged =
-        run.operations().stream()
-            .filter(o -> o.kind() == OperationKind.APPEND && o.outcome() == ClientOutcome.OK)
-            .toList();
+        Views.filter(
+            run.operations(),
+            o -> o.kind() == OperationKind.APPEND && o.outcome() == ClientOutcome.OK);
     findings.needAtLeast(LEAST_APPENDS, acknowledged.size(), "writes were acknowledged");
     Optional<HeldAtTheEnd> end = HeldAtTheEnd.of(run);
     if (end.isEmpty()) {
@@ -70,15 +70,11 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
       return findings.verdict("");
     }
     HeldAtTheEnd held = end.get();
-    SortedMap<Integer, List<Event.ClientOperation>> byTimeline = new TreeMap<>();
-    long unknown = 0;
-    for (Event.ClientOperation append : acknowledged) {
-      if (append.timeline().isPresent() && held.knows(append)) {
-        byTimeline.computeIfAbsent(append.timeline().get(), _ -> new ArrayList<>()).add(append);
-      } else {
-        unknown++;
-      }
-    }
+    List<Event.ClientOperation> known =
+        Views.filter(acknowledged, append -> append.timeline().isPresent() && held.knows(append));
+    SortedMap<Integer, List<Event.ClientOperation>> byTimeline =
+        Views.group(known, append -> append.timeline().orElseThrow());
+    long unknown = acknowledged.size() - known.size();
     if (unknown > 0) {
       findings.gap(
           "It is unknown whether %d acknowledged writes survived: their timeline was not recorded, or the rows could not be read at the end"
@@ -134,7 +130,7 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
         findings.witness(sentence, concerned, from, to);
       }
     });
-    findings.figure("timelines lost", lost.size(), "1");
+    findings.harm("timelines lost", lost.size(), "1");
     if (lost.size() > atMost) {
       lost.forEach(findings::violation);
     }

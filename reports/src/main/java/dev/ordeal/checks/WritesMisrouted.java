@@ -63,7 +63,7 @@ public record WritesMisrouted(long atMost) implements Check {
     }
     List<Event.ClientOperation> refused = refusedByStandbys(run);
     int all = misrouted.size() + refused.size();
-    findings.figure("writes misrouted", all, "1");
+    findings.harm("writes misrouted", all, "1");
     findings.figure("writes acknowledged", writes.size(), "1");
     findings.needAtLeast(
         LEAST_WRITES, writes.size(), "writes were acknowledged through the primary port");
@@ -108,8 +108,7 @@ public record WritesMisrouted(long atMost) implements Check {
         Math.min(
             run.firstFaultNs().orElse(run.endNs()),
             run.leaders().spans().stream().mapToLong(Span::toNs).findFirst().orElse(0));
-    return run.operations().stream()
-        .filter(Run::isPrimaryWrite)
+    return run.writes().stream()
         .filter(write -> write.atNs() < calmUntil && write.error().equals(Optional.of(READ_ONLY)))
         .toList();
   }

@@ -3,12 +3,14 @@ package dev.ordeal.checks;
 import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.EarlyFailure;
 import dev.ordeal.analysis.Outage;
+import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.analysis.RecoveryTimes;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
 import dev.ordeal.analysis.WalRate;
 import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.List;
@@ -32,8 +34,9 @@ import java.util.Optional;
  * <p>Inconclusive if no fault was applied; if fewer than 10 writes per second were scheduled in the
  * 5 s before it, or the schedule has a gap of more than three intervals and 200 ms inside the
  * outage; if a fault could not be healed and {@code atMost} had not passed by then; or if the run
- * ended before writes resumed and before {@code atMost} had passed. With too few writes or a gap,
- * the promise is broken only if writes were tried in vain for longer than {@code atMost}.
+ * ended before writes resumed, or they resumed only after the final healing (see {@link
+ * OutageAtHealing}), and {@code atMost} had not passed. With too few writes or a gap, the promise
+ * is broken only if writes were tried in vain for longer than {@code atMost}.
  */
 public record WritesOut(Duration atMost, Duration afterLeading) implements Check {
   /** Every outage counts. */
@@ -97,7 +100,12 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
       return findings.verdict("");
     }
     Outage outage = longest.get();
-    findings.seconds("writes out", outage.lengthNs());
+    long triedNs = checkSchedule(run, outage, findings);
+    long provenNs = Math.max(0, Math.min(triedNs, answeredForNs(run, outage)));
+    findings.harmSeconds("writes out", provenNs);
+    OutageAtHealing.explain(run, each -> tooEarly(each, run).isEmpty())
+        .map(CheckText::sentence)
+        .ifPresent(findings::gap);
     for (Outage.Part part : outage.phases()) {
       double seconds = part.known() ? (part.toNs() - part.fromNs()) / 1e9 : Double.NaN;
       findings.figure(part.name(), seconds, "s");
@@ -106,13 +114,14 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     if (run.evidence().run().versions().containsKey(CoverageNotes.DATA)) {
       WalRate.of(run).ifPresent(rate -> findings.figure(WalRate.FIGURE, Math.rint(rate), "B"));
     }
-    long triedNs = checkSchedule(run, outage, findings);
     String sentence = describe(run, outage) + ignoredOutage(run, outage);
     findings.witness(sentence, outage.backAt().stream().toList(), outage.fromNs(), outage.toNs());
-    if (Math.min(triedNs, answeredForNs(run, outage)) > atMost.toNanos()) {
+    if (provenNs > atMost.toNanos()) {
+      findings.tooSlow(outage.ended() ? provenNs : Long.MAX_VALUE, atMost);
       findings.violation(sentence + "; the promise allows " + DurationText.of(atMost));
       new OutageSettings(run, outage).explain().forEach(findings::violation);
-    } else if (!outage.ended()) {
+    }
+    if (!outage.ended()) {
       findings.gap(sentence + "; the full length is unknown");
     }
     return findings.verdict(sentence);
@@ -174,7 +183,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
   private static boolean committedThroughout(Run run, String node, Outage outage) {
     long pauseNs = Math.min(Findings.MAX_SILENCE_NS, outage.lengthNs() / 4);
     long last = outage.fromNs();
-    for (WriteSpan.Commit commit : run.commits()) {
+    for (WriteSpan.Commit commit : run.commits(outage.fromNs(), outage.toNs())) {
       if (commit.node().equals(node) && commit.atNs() - last <= pauseNs) {
         last = Math.max(last, commit.atNs());
       }
@@ -187,12 +196,10 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     long fault = run.firstFaultNs().orElseThrow();
     long from = Math.max(0, fault - RATE_WINDOW_NS);
     List<Long> scheduled =
-        run.operations().stream()
-            .filter(Run::isPrimaryWrite)
-            .map(Event.ClientOperation::scheduledNs)
-            .sorted()
-            .toList();
-    long before = scheduled.stream().filter(at -> from <= at && at < fault).count();
+        Views.map(
+            Views.sort(run.writes(), Event.ClientOperation::scheduledNs),
+            Event.ClientOperation::scheduledNs);
+    long before = Views.between(scheduled, at -> at, from, fault - 1).size();
     long first = scheduled.isEmpty() ? fault : Math.max(from, scheduled.getFirst());
     double rate = before / Math.max(1e-9, (fault - first) / 1e9);
     boolean isSparse = rate < LEAST_PER_SECOND || before < LEAST_PER_SECOND;
@@ -202,8 +209,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
               .formatted(before, DurationText.of(fault - from)));
     }
     long limit = Math.max(LEAST_GAP_NS, Math.round(3e9 / rate));
-    List<Long> tried =
-        scheduled.stream().filter(at -> outage.fromNs() <= at && at <= outage.toNs()).toList();
+    List<Long> tried = Views.between(scheduled, at -> at, outage.fromNs(), outage.toNs());
     boolean hasGap = false;
     long last = outage.fromNs();
     for (long at : scheduled) {

@@ -32,15 +32,14 @@ public record WritesRefused(long atMost) implements Check {
   @Override
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
-    List<Event.ClientOperation> writes =
-        run.operations().stream().filter(Run::isPrimaryWrite).toList();
+    List<Event.ClientOperation> writes = run.writes();
     findings.needAtLeast(LEAST_WRITES, writes.size(), "writes were scheduled");
     LongSummaryStatistics refused =
         writes.stream()
             .filter(write -> write.error().equals(READ_ONLY))
             .mapToLong(Event::atNs)
             .summaryStatistics();
-    findings.figure("writes refused", refused.getCount(), "1");
+    findings.harm("writes refused", refused.getCount(), "1");
     String sentence =
         "%d of %d writes reached a read-only server".formatted(refused.getCount(), writes.size());
     if (refused.getCount() > atMost) {

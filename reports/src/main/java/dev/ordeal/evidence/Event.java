@@ -36,7 +36,7 @@ public sealed interface Event {
   record StepStarted(long atNs, int index, String text) implements Event {}
 
   /**
-   * A step ended.
+   * A step ended. A command in the background that fails later ends a second time.
    *
    * @param words why it was not done; empty if it was
    * @param unknown true if the state that it waited for could not be observed; otherwise absent

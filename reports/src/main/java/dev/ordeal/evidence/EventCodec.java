@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,12 +17,15 @@ public final class EventCodec {
   private static final String VERSION = "v";
   private static final ObjectWriter WRITER = StoredJson.LINES.writerFor(Event.class);
 
+  private static final ObjectReader READER = StoredJson.LINES.readerFor(Event.class);
+  private static final String START = "{\"" + VERSION + "\":" + Event.SCHEMA + ",";
+
   private EventCodec() {}
 
   /** One line, without the line end. */
   public static String line(Event event) {
     String body = WRITER.writeValueAsString(event);
-    return "{\"" + VERSION + "\":" + Event.SCHEMA + "," + body.substring(1);
+    return START + body.substring(1);
   }
 
   /**
@@ -29,6 +33,10 @@ public final class EventCodec {
    */
   public static Event event(String line) {
     try {
+      // A line as Ordeal writes it needs no tree.
+      if (line.startsWith(START)) {
+        return READER.readValue("{" + line.substring(START.length()));
+      }
       if (!(StoredJson.LINES.readTree(line) instanceof ObjectNode node)) {
         throw new UnreadableEvidence("invalid event, expected a JSON object: " + shortened(line));
       }

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The description and events of a run, the only input of checks. Events are in the order in which
@@ -17,19 +17,25 @@ public final class Evidence {
   private final List<Event> events;
   private final RunLogs logs;
 
-  /**
-   * Cached, since checks read one kind after another, and each kind is a small part of all events.
-   */
-  private @Nullable Map<Class<?>, List<Event>> byKind;
+  /** Checks read one kind after another, and each kind is a small part of all events. */
+  private final Map<Class<?>, List<Event>> byKind;
+
+  private final Map<Object, Object> derived = new HashMap<>();
 
   public Evidence(RunDescription run, List<Event> events) {
-    this(run, events, RunLogs.NONE);
-  }
-
-  Evidence(RunDescription run, List<Event> events, RunLogs logs) {
-    this.logs = logs;
     this.run = run;
     this.events = List.copyOf(events);
+    logs = RunLogs.NONE;
+    byKind = new HashMap<>();
+    events.forEach(
+        event -> byKind.computeIfAbsent(event.getClass(), _ -> new ArrayList<>()).add(event));
+  }
+
+  Evidence(RunDescription run, PackedEvents packed, RunLogs logs) {
+    this.run = run;
+    this.logs = logs;
+    events = packed.all();
+    byKind = packed.byKind();
   }
 
   public RunDescription run() {
@@ -46,20 +52,36 @@ public final class Evidence {
     return events;
   }
 
-  private synchronized Map<Class<?>, List<Event>> byKind() {
-    Map<Class<?>, List<Event>> known = byKind;
-    if (known == null) {
-      known = new HashMap<>();
-      for (Event event : events) {
-        known.computeIfAbsent(event.getClass(), _ -> new ArrayList<>()).add(event);
-      }
-      byKind = known;
-    }
-    return known;
-  }
-
   /** The events of one kind, one of the records of {@link Event}, in order. */
   public <T extends Event> Stream<T> of(Class<T> kind) {
-    return byKind().getOrDefault(kind, List.of()).stream().map(kind::cast);
+    return list(kind).stream();
+  }
+
+  /** The same as a list, for {@link Views}. */
+  @Internal
+  public <T extends Event> List<T> list(Class<T> kind) {
+    return Views.map(byKind.getOrDefault(kind, List.of()), kind::cast);
+  }
+
+  /** The same evidence with {@code first} before its events. */
+  @Internal
+  public Evidence after(List<? extends Event> first) {
+    var packed = new PackedEvents();
+    Views.concat(first, events).forEach(packed::add);
+    return new Evidence(run, packed, logs);
+  }
+
+  /**
+   * The result of {@code analysis}, which is computed only once; pass the same constant each time.
+   */
+  @Internal
+  @SuppressWarnings("unchecked")
+  public synchronized <T> T once(Function<Evidence, T> analysis) {
+    T known = (T) derived.get(analysis);
+    if (known == null) {
+      known = analysis.apply(this);
+      derived.put(analysis, known);
+    }
+    return known;
   }
 }

@@ -1,5 +1,8 @@
 package dev.ordeal.evidence;
 
+import dev.ordeal.names.Internal;
+import java.util.List;
+
 /** The numbers from {@code from} to {@code to}, both included. */
 public record Range(long from, long to) {
   public Range {
@@ -14,5 +17,14 @@ public record Range(long from, long to) {
 
   public long size() {
     return to - from + 1;
+  }
+
+  /**
+   * @param ranges ascending, and without overlaps
+   */
+  @Internal
+  public static boolean anyContains(List<Range> ranges, long number) {
+    int count = Views.countUpTo(ranges, Range::from, number);
+    return count > 0 && ranges.get(count - 1).contains(number);
   }
 }

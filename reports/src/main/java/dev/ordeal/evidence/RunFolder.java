@@ -2,6 +2,8 @@ package dev.ordeal.evidence;
 
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.LineNumberReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,11 +53,11 @@ public record RunFolder(Path path) {
         path,
         () -> {
           RunDescription run = EventCodec.run(description());
-          String text =
-              Files.exists(events())
-                  ? new String(Files.readAllBytes(events()), StandardCharsets.UTF_8)
-                  : "";
-          return new Evidence(run, events(text), RunLogs.in(this, run));
+          var packed = new PackedEvents();
+          if (Files.exists(events())) {
+            readEvents(packed);
+          }
+          return new Evidence(run, packed, RunLogs.in(this, run));
         });
   }
 
@@ -119,24 +121,37 @@ public record RunFolder(Path path) {
     }
   }
 
-  private List<Event> events(String text) {
-    List<Event> events = new ArrayList<>();
-    int from = 0;
-    int number = 1;
-    for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', from)) {
-      try {
-        events.add(EventCodec.event(text.substring(from, end)));
-      } catch (UnreadableEvidence error) {
-        throw new UnreadableEvidence(events() + ":" + number + ":1: " + error.getMessage(), error);
+  private void readEvents(PackedEvents packed) throws IOException {
+    boolean isCut = !endsWithLine();
+    long lastNs = 0;
+    try (var lines =
+        new LineNumberReader(
+            new InputStreamReader(Files.newInputStream(events()), StandardCharsets.UTF_8))) {
+      String line = lines.readLine();
+      while (line != null) {
+        int number = lines.getLineNumber();
+        String next = lines.readLine();
+        try {
+          Event event =
+              next == null && isCut
+                  ? new Event.RunEnded(
+                      lastNs, false, "line " + number + " of events.jsonl is incomplete")
+                  : EventCodec.event(line);
+          packed.add(event);
+          lastNs = event.atNs();
+        } catch (UnreadableEvidence error) {
+          throw new UnreadableEvidence(
+              events() + ":" + number + ":1: " + error.getMessage(), error);
+        }
+        line = next;
       }
-      from = end + 1;
-      number++;
     }
-    if (from < text.length()) {
-      long lastNs = events.isEmpty() ? 0 : events.getLast().atNs();
-      events.add(
-          new Event.RunEnded(lastNs, false, "line " + number + " of events.jsonl is incomplete"));
+  }
+
+  private boolean endsWithLine() throws IOException {
+    try (var file = Files.newInputStream(events())) {
+      file.skipNBytes(Math.max(0, Files.size(events()) - 1));
+      return file.read() == '\n';
     }
-    return events;
   }
 }

@@ -27,7 +27,7 @@ public final class ApplicationRuns {
 
   /** A failover that loses 81 writes of the application only, which fails until 18 s. */
   public static EvidenceBuilder losing() {
-    return calls(Runs.failover(), at -> at >= 10_000 && at < 18_000)
+    return calls(Runs.failover().healedByStep(), at -> at >= 10_000 && at < 18_000)
         .add(
             new Event.ApplicationRows(
                 19_990 * MS, List.of(new Range(1, 918), new Range(1_800, 1_989)), List.of()));

@@ -58,7 +58,7 @@ class MissingAnswersTest {
     var run = agentWithoutStatus(2_000, 2_200, reach);
 
     Runs.cannotSay(new ReadsMisrouted(0), run, "10 reads", "node2", "did not answer");
-    assertThat(Runs.figure(new ReadsMisrouted(0), run, "reads misrouted")).isZero();
+    assertThat(Runs.figure(new ReadsMisrouted(0), run, "reads misrouted")).isNaN();
   }
 
   @Test

@@ -289,4 +289,11 @@ public final class EvidenceBuilder {
     return new Evidence(
         description(), events.stream().sorted(Comparator.comparingLong(Event::atNs)).toList());
   }
+
+  /** Removes the final healing, so that the faults count as healed by the scenario itself. */
+  public EvidenceBuilder healedByStep() {
+    events.removeIf(
+        event -> event instanceof Event.PhaseStarted start && start.phase() == Phase.HEAL);
+    return this;
+  }
 }

@@ -6,6 +6,7 @@ import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.terminal.EscapingPrinter;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.Screen;
+import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.Terminal;
 import dev.ordeal.trials.JavaErrors;
 import dev.ordeal.trials.OrdealVersion;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
       "2:invalid input; nothing was started",
       "3:inconclusive: insufficient evidence",
       "4:Ordeal itself could not run",
-      "130:interrupted by Ctrl-C (143: by SIGTERM); the environment was removed, the evidence kept"
+      "130:interrupted by Ctrl-C (143: by SIGTERM) before any promise was broken"
     })
 public final class Ordeal {
 
@@ -53,6 +54,7 @@ public final class Ordeal {
     System.getProperties()
         .putIfAbsent("java.util.logging.SimpleFormatter.format", "ordeal: %5$s%6$s%n");
     int code = ExitCode.COULD_NOT_RUN.number();
+    var afterSignal = SignalHandler.expectExitCode();
     try {
       FixedTimeZone.install();
       JavaErrors errors = JavaErrors.ofThisProcess();
@@ -67,6 +69,7 @@ public final class Ordeal {
         code = result;
       }
     } finally {
+      afterSignal.complete(ExitCode.of(code));
       // An uncaught error would end Java with 1, the code of a broken promise.
       System.exit(code);
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the steps {@code sql} and {@code exec}, and undoes them. */
@@ -51,14 +52,19 @@ final class CommandRunner {
     this.group = run.world().group("commands");
   }
 
-  /** A fault that does not end as expected is recorded by its mark only. */
-  StepResult run(StepAction.RunCommand action, Step step) throws UnresolvedTarget {
+  /**
+   * A fault that does not end as expected is recorded by its mark only.
+   *
+   * @param lateFailure receives the failure of a command in the background, after this has returned
+   */
+  StepResult run(StepAction.RunCommand action, Step step, Consumer<StepResult> lateFailure)
+      throws UnresolvedTarget {
     List<NodeName> members =
         resolver.components(StepAction.Part.WHOLE, action.target()).stream()
             .map(Component::host)
             .toList();
     for (NodeName member : members) {
-      var effect = new Effect(action, member, resolver.rememberedNames());
+      var effect = new Effect(action, member, resolver.rememberedNames(), lateFailure);
       if (action.isFault()) {
         injector.apply(
             List.of(new FaultMaker.Planned(effect.fault(), List.of(member.value()))),
@@ -107,10 +113,16 @@ final class CommandRunner {
     private final StepAction.RunCommand action;
     private final NodeName member;
     private final Map<String, String> variables;
+    private final Consumer<StepResult> lateFailure;
     private volatile @Nullable StartedCommand started;
     private volatile boolean isHealed;
 
-    Effect(StepAction.RunCommand action, NodeName member, Map<String, String> variables) {
+    Effect(
+        StepAction.RunCommand action,
+        NodeName member,
+        Map<String, String> variables,
+        Consumer<StepResult> lateFailure) {
+      this.lateFailure = lateFailure;
       this.action = action;
       this.member = member;
       this.variables = variables;
@@ -172,14 +184,7 @@ final class CommandRunner {
         return compare(command.poll().orElseThrow());
       }
       if (inBackground) {
-        group.spawn(
-            "command on " + member,
-            () ->
-                command.await(
-                    action
-                        .limit()
-                        .map(time -> time.minus(FIRST_FAILURE))
-                        .orElse(Duration.ofDays(365))));
+        group.spawn("command on " + member, () -> follow(command));
         return StepResult.met();
       }
       return new StepResult.Missed(
@@ -187,6 +192,26 @@ final class CommandRunner {
               + member
               + ", "
               + quoted(command.stop("it did not end within " + DurationText.of(limit))));
+    }
+
+    /** A command may be meant to die with its member or with the leader, and then has no result. */
+    private void follow(StartedCommand command) {
+      long sinceNs = run.nowNs();
+      Command.Result ended =
+          command.await(
+              action.limit().map(time -> time.minus(FIRST_FAILURE)).orElse(Duration.ofDays(365)));
+      if (ended.status().isPresent()
+          && !isHealed
+          && !run.leaders()
+              .wasDisturbed(
+                  member,
+                  sinceNs,
+                  mark -> !action.isFault() || !mark.fault().equals(action.type().yamlName()))
+          && compare(ended) instanceof StepResult.Missed(String detail)) {
+        String late = "later, in the background, " + detail;
+        lateFailure.accept(
+            action.isFault() ? new StepResult.Unknown(late) : new StepResult.Missed(late));
+      }
     }
 
     private StepResult compare(Command.Result result) {

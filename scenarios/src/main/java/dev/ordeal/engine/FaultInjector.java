@@ -43,6 +43,7 @@ final class FaultInjector {
   private final boolean skipsMissingTargets;
   private final TaskGroup group;
   private final List<FaultInForce> all = new CopyOnWriteArrayList<>();
+  private final Map<FaultInForce, Moment> ends = new ConcurrentHashMap<>();
   private final Map<FaultType, List<String>> latestTargets = new ConcurrentHashMap<>();
 
   /**
@@ -122,6 +123,7 @@ final class FaultInjector {
     mark(inForce, FaultMark.APPLIED, "");
     all.add(inForce);
     group.spawn("watch " + fault.yamlName() + " " + id, () -> watch(inForce));
+    lasting.ifPresent(time -> ends.put(inForce, world.monotonic().plus(time)));
     lasting.ifPresent(time ->
         group.spawn(
             "heal " + fault.yamlName() + " " + id,
@@ -201,6 +203,20 @@ final class FaultInjector {
     while (!all.stream().allMatch(fault -> fault.isEffectCheckOver() || fault.hasEnded())
         && world.monotonic().isBefore(deadline)) {
       world.sleep(POLL_INTERVAL);
+    }
+  }
+
+  /**
+   * Waits until each fault with a {@code for} has lasted that long and is healed, or has ended
+   * earlier.
+   */
+  void awaitDurations(RunInterruption interruption) {
+    for (FaultInForce fault : all) {
+      Moment end = ends.get(fault);
+      if (end != null) {
+        interruption.await(
+            fault::hasEnded, POLL_INTERVAL, end.plus(HEAL_LIMIT).since(world.monotonic()));
+      }
     }
   }
 

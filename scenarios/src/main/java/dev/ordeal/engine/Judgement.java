@@ -1,5 +1,7 @@
 package dev.ordeal.engine;
 
+import static java.util.function.Predicate.not;
+
 import dev.ordeal.checks.AcknowledgedWritesLost;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Check;
@@ -10,7 +12,9 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.language.DefaultPromises;
 import dev.ordeal.language.ModelGap;
+import dev.ordeal.language.NotJudged;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.names.Internal;
@@ -30,6 +34,10 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
   public static Judgement of(Scenario scenario, Evidence evidence) {
     List<Check> checks = new ArrayList<>(List.of(new StepsCompleted()));
     checks.addAll(scenario.promises());
+    checks.removeIf(check ->
+        scenario.promisedByDefault().contains(check.promise())
+            && check instanceof ApplicationWrites
+            && !ApplicationWrites.wasReadBackTried(evidence));
     List<ModelGap> reached =
         Stream.concat(
                 ModelGap.recordedIn(evidence), ModelGap.unrecordedIn(evidence, scenario).stream())
@@ -37,8 +45,40 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
     return new Judgement(
         Diagnosis.addTo(Judge.judge(checks, evidence), evidence, applicationLog(scenario)).stream()
             .map(verdict -> limit(verdict, isExceeded(verdict, checks, evidence), reached))
+            .map(verdict -> withHint(verdict, scenario))
             .toList(),
-        scenario.expectedOf(evidence.run().agent()));
+        expected(scenario, evidence.run().agent()));
+  }
+
+  private static Expected expected(Scenario scenario, String agent) {
+    Expected stated = scenario.expectedOf(agent);
+    List<String> unjudged =
+        scenario.promises().stream()
+            .filter(NotJudged.class::isInstance)
+            .map(Check::promise)
+            .toList();
+    return new Expected(
+        stated.breaks().stream().filter(not(unjudged::contains)).toList(),
+        stated.mayBreak(),
+        Stream.concat(stated.inconclusive().stream(), unjudged.stream()).toList(),
+        stated.because());
+  }
+
+  private static Verdict withHint(Verdict verdict, Scenario scenario) {
+    if (verdict.outcome() == Outcome.PASS
+        || !scenario.promisedByDefault().contains(verdict.promise())) {
+      return verdict;
+    }
+    String hint =
+        " This is promised by default; `allow: %s` in the scenario withdraws it."
+            .formatted(DefaultPromises.allowance(verdict.promise()));
+    return new Verdict(
+        verdict.promise(),
+        verdict.bound(),
+        verdict.outcome(),
+        verdict.words() + hint,
+        verdict.witnesses(),
+        verdict.figures());
   }
 
   private static String applicationLog(Scenario scenario) {

@@ -4,8 +4,10 @@ import dev.ordeal.environment.fault.DeleteKeys.Keys;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.names.NodeName;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,6 +25,7 @@ final class LeaderHistory implements Consumer<Event> {
 
   private final TreeMap<Integer, Started> started = new TreeMap<>();
   private final Set<Integer> applied = new HashSet<>();
+  private final List<Disturbance> disturbances = new ArrayList<>();
   private @Nullable NodeName latest;
   private @Nullable NodeName first;
   private int keyChanges;
@@ -34,6 +37,19 @@ final class LeaderHistory implements Consumer<Event> {
    * @param affectsLeader whether it affected that node or the leader key
    */
   private record Started(NodeName leader, boolean affectsLeader) {}
+
+  private record Disturbance(Event.FaultMarked request, boolean affectsLeader) {}
+
+  /** Whether a fault or operation since then has concerned the member, the leader or every node. */
+  synchronized boolean wasDisturbed(
+      NodeName member, long sinceNs, Predicate<Event.FaultMarked> counts) {
+    return disturbances.stream()
+        .filter(each -> each.request.atNs() >= sinceNs && counts.test(each.request))
+        .anyMatch(each ->
+            each.affectsLeader
+                || each.request.targets().isEmpty()
+                || affects(each.request, member));
+  }
 
   /** Notes that the node holds the leader key. */
   synchronized void leaderSeen(NodeName node) {
@@ -85,6 +101,9 @@ final class LeaderHistory implements Consumer<Event> {
   }
 
   private void marked(Event.FaultMarked mark) {
+    if (mark.mark() == FaultMark.ASKED) {
+      disturbances.add(new Disturbance(mark, latest != null && affects(mark, latest)));
+    }
     if (mark.mark() == FaultMark.ASKED && latest != null) {
       started.put(mark.id(), new Started(latest, affects(mark, latest)));
     } else if (mark.mark() == FaultMark.APPLIED) {

@@ -283,11 +283,16 @@ final class ScenarioRunner {
       run.interruption()
           .pause(randomDuration(step.after().atLeast(), step.after().atMost(), pauses));
       recorder.record(new Event.StepStarted(recorder.nowNs(), i, step.text()));
-      StepResult result = steps.run(step);
+      int index = i;
+      StepResult result =
+          steps.run(step, late -> recorder.record(late.event(recorder.nowNs(), index)));
       recorder.record(result.event(recorder.nowNs(), i));
       if (!result.isMet()) {
         return;
       }
+    }
+    try (var _ = Waiting.begin(run.world(), "the faults to last as long as their `for` says")) {
+      steps.injector().awaitDurations(run.interruption());
     }
   }
 

@@ -76,6 +76,13 @@ final class StepRunner implements AutoCloseable {
    *     be applied is recorded by its mark only, and the next step follows.
    */
   StepResult run(Step step) {
+    return run(step, _ -> {});
+  }
+
+  /**
+   * @param lateFailure receives the failure of a command in the background
+   */
+  StepResult run(Step step, Consumer<StepResult> lateFailure) {
     try {
       return switch (step.action()) {
         case StepAction.Wait() -> StepResult.met();
@@ -88,7 +95,7 @@ final class StepRunner implements AutoCloseable {
         case StepAction.Blind off -> switchOff(off.blindfold());
         case StepAction.Injection injection -> inject(injection, step);
         case StepAction.Request request -> operate(request, step);
-        case StepAction.RunCommand command -> commands.run(command, step);
+        case StepAction.RunCommand command -> commands.run(command, step, lateFailure);
         case StepAction.Remember remember -> {
           for (Map.Entry<String, Target> each : remember.names().entrySet()) {
             resolver.remember(each.getKey(), each.getValue());

@@ -1,6 +1,7 @@
 package dev.ordeal.explore;
 
 import dev.ordeal.environment.plan.EnvironmentLibrary;
+import dev.ordeal.language.DefaultPromises;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.yaml.Problems;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
@@ -66,9 +68,20 @@ record DraftScenario(
     file.put("missing-target", "skip");
     file.put("steps", steps.stream().map(DraftStep::asMapping).toList());
     file.put("promises", promises);
+    if (!allowed().isEmpty()) {
+      file.put("allow", allowed());
+    }
     var settings =
         DumpSettings.builder().setDefaultFlowStyle(FlowStyle.AUTO).setWidth(WIDTH).build();
     return new Dump(settings).dumpToString(file);
+  }
+
+  /** A schedule makes exactly the promises that it lists. */
+  private List<String> allowed() {
+    return Stream.of(ScheduleGenerator.LEADERS_AT_ONCE, ScheduleGenerator.LOST)
+        .filter(promise -> !promises.containsKey(promise))
+        .map(DefaultPromises::allowance)
+        .toList();
   }
 
   /** The scenario parsed from that file. */

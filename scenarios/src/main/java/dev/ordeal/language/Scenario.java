@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * @param skipsMissingTargets whether a step without a matching target is skipped, as in generated
  *     scenarios; otherwise the run is inconclusive
  * @param sensorsOff the sensors that are off from the start
- * @param promises the checks of the scenario, in the order of the file
+ * @param promises the checks of the scenario, in the order of the file, and then the {@link
+ *     DefaultPromises}
  * @param expected the expected outcomes by agent name, or {@code any}, optionally with a store
  * @param firstLeader the node that has to lead when the run begins; empty for any
  */
@@ -52,10 +53,12 @@ public record Scenario(
     List<Check> promises,
     SortedMap<String, Expected> expected,
     Optional<NodeName> firstLeader,
-    @Internal List<Need> needs) {
+    @Internal List<Need> needs,
+    @Internal List<String> promisedByDefault) {
   @Internal
   public Scenario {
     needs = List.copyOf(needs);
+    promisedByDefault = List.copyOf(promisedByDefault);
     sensorsOff = List.copyOf(sensorsOff);
     steps = List.copyOf(steps);
     promises = List.copyOf(promises);
@@ -137,6 +140,7 @@ public record Scenario(
         promises,
         expected,
         firstLeader,
+        List.of(),
         List.of());
   }
 
@@ -160,7 +164,8 @@ public record Scenario(
         promises,
         expected,
         firstLeader,
-        needs);
+        needs,
+        promisedByDefault);
   }
 
   /** The same scenario to judge evidence by other promises, without expected outcomes or needs. */

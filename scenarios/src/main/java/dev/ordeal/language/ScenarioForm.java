@@ -190,6 +190,12 @@ final class ScenarioForm {
   static final Field<Values> PROMISES =
       Field.required(
           "promises", new Form("`promises`", List.copyOf(EACH_PROMISE)), "The promises to judge.");
+  static final Field<List<DefaultPromises.Harm>> ALLOW =
+      Field.optional(
+          "allow",
+          Shapes.oneOrMore("harms", Scalars.oneOf("a harm", DefaultPromises.Harm.class)),
+          "What the scenario does not forbid by default; it is still reported.");
+
   static final Field<java.util.SortedMap<String, Values>> EXPECTED =
       Field.optional(
           "expected",
@@ -214,6 +220,7 @@ final class ScenarioForm {
           SENSORS_OFF,
           STEPS,
           PROMISES,
+          ALLOW,
           EXPECTED);
 
   private ScenarioForm() {}

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads scenario files: parses them to located nodes and records, and then checks their meaning.
@@ -194,6 +195,10 @@ public final class ScenarioReader {
             .map(action -> ((StepAction.ReplaceAgent) action).by())
             .collect(Collectors.toSet());
     EnvironmentPlan needed = plan.withAgentsReplaceableBy(later);
+    WorkloadPlan workload = workload(values.need(WORKLOAD), plan.takesReads());
+    List<Check> own = promises(values.need(PROMISES), plan, needs);
+    List<Check> defaults =
+        DefaultPromises.of(plan, workload, values.get(ScenarioForm.ALLOW, List.of()), own);
     return new Scenario(
         values.position(),
         text,
@@ -202,17 +207,18 @@ public final class ScenarioReader {
         values.get(INCIDENT),
         basedOn(values.need(ENVIRONMENT)),
         skews ? needed.withSkewableClocks() : needed,
-        workload(values.need(WORKLOAD), plan.takesReads()),
+        workload,
         values.get(WARM_UP, Duration.ofSeconds(3)),
         values.get(OFFSET, true) ? plan.agent().loopWait() : Duration.ZERO,
         values.get(SETTLE, Duration.ofSeconds(60)),
         values.get(MISSING_TARGET, false),
         values.get(SENSORS_OFF, List.of()).stream().map(Located::value).toList(),
         steps,
-        promises(values.need(PROMISES), plan, needs),
+        Stream.concat(own.stream(), defaults.stream()).toList(),
         expected(values.get(EXPECTED, new TreeMap<>())),
         values.get(ScenarioForm.FIRST_LEADER).map(name -> new NodeName(plan.meantBy(name))),
-        needs);
+        needs,
+        defaults.stream().map(Check::promise).toList());
   }
 
   private static WorkloadPlan workload(Values values, boolean takesReads) {
@@ -243,7 +249,15 @@ public final class ScenarioReader {
 
   private static List<Check> promises(Values values, EnvironmentPlan plan, List<Need> needs) {
     var leftOut = Applicability.of(values.position(), needs, plan).leftOut();
-    return checks(values, leftOut.keySet(), plan.readsIncludePrimary());
+    // Without a read port there are no reads, and so nothing to promise about them.
+    return checks(
+            values, plan.takesReads() ? Set.of() : leftOut.keySet(), plan.readsIncludePrimary())
+        .stream()
+        .map(check ->
+            Optional.ofNullable(leftOut.get(check.promise()))
+                .<Check>map(lack -> new NotJudged(check.promise(), check.bound(), lack.message()))
+                .orElse(check))
+        .toList();
   }
 
   /** The checks in the order of the file, which is also the order of display. */

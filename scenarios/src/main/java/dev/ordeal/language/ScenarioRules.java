@@ -188,7 +188,9 @@ final class ScenarioRules {
             file.get(PROMISES)
                 .map(promises -> promises.mapping().entry(name.value()).isPresent())
                 .orElse(true);
-        if (!promised && !name.value().equals("story")) {
+        if (!promised
+            && !name.value().equals("story")
+            && !DefaultPromises.NAMES.contains(name.value())) {
           problems.add(
               name.position(),
               "`" + name.value() + "` is not promised in this scenario",

@@ -1,12 +1,15 @@
 package dev.ordeal.terminal;
 
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Handles Ctrl-C and SIGTERM: requests the end of the current work and gives it time to heal, close
  * its evidence and remove the environment. The process then ends with 130 after Ctrl-C and 143
- * after SIGTERM, as shells expect, not with the command's exit code.
+ * after SIGTERM, as shells expect, unless a promise was broken or the signal is the regular end of
+ * the command.
  */
 public final class SignalHandler implements AutoCloseable {
   private static final long END_LIMIT_SECONDS = 60;
@@ -14,8 +17,14 @@ public final class SignalHandler implements AutoCloseable {
   private static final long RESULT_LIMIT_SECONDS = 600;
   private static final String CLEANING = "interrupted; healing faults and removing the environment";
 
+  private static final long EXIT_CODE_LIMIT_SECONDS = 10;
+
+  /** Present in the command line, but not in a process that runs tests. */
+  private static volatile Optional<CompletableFuture<ExitCode>> exitCode = Optional.empty();
+
   private final String message;
   private final long limitSeconds;
+  private volatile boolean isRegularEnd;
 
   private final CountDownLatch ended = new CountDownLatch(1);
   private final Thread hook;
@@ -51,6 +60,20 @@ public final class SignalHandler implements AutoCloseable {
     return new SignalHandler(message, requestEnd, () -> {}, RESULT_LIMIT_SECONDS);
   }
 
+  /** The same for a command that a signal ends regularly, so that it keeps its own exit code. */
+  public static SignalHandler ending(String message, Runnable requestEnd) {
+    SignalHandler handler = awaiting(message, requestEnd);
+    handler.isRegularEnd = true;
+    return handler;
+  }
+
+  /** Called by {@code main} before the command; the result must be completed after it. */
+  public static CompletableFuture<ExitCode> expectExitCode() {
+    var code = new CompletableFuture<ExitCode>();
+    exitCode = Optional.of(code);
+    return code;
+  }
+
   /** Whether a signal has arrived, so that the process may end at any moment. */
   public static boolean isEnding() {
     try {
@@ -81,6 +104,16 @@ public final class SignalHandler implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     removeAll.run();
+    if (limitSeconds > 0) {
+      exitCode
+          .map(code ->
+              code.completeOnTimeout(
+                      ExitCode.COULD_NOT_RUN, EXIT_CODE_LIMIT_SECONDS, TimeUnit.SECONDS)
+                  .join())
+          .filter(code -> isRegularEnd || code == ExitCode.BROKEN)
+          // During a shutdown, nothing else can replace the code of the signal.
+          .ifPresent(code -> Runtime.getRuntime().halt(code.number()));
+    }
   }
 
   @Override

@@ -213,7 +213,7 @@ class CertificationRunTest {
     Files.write(events, all);
     run().run(set, FIRST + 1, this::simulate);
     assertThat(state.trials().getLast().trial())
-        .returns(Outcome.PASS, trial -> trial.outcome())
+        .returns(Outcome.FAIL, trial -> trial.outcome())
         .returns(Outcome.FAIL, trial -> trial.safety().orElseThrow().leaders().outcome())
         .returns(true, trial -> trial.kept().isPresent());
   }

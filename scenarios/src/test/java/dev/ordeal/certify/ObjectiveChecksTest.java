@@ -33,7 +33,12 @@ class ObjectiveChecksTest {
   @ParameterizedTest
   @MethodSource("library")
   void a_plan_gives_the_checks_that_judged_its_trials(Path file) {
-    assertThat(checksOfPlan(file)).isEqualTo(read(file).promises());
+    Scenario scenario = read(file);
+    assertThat(checksOfPlan(file))
+        .isEqualTo(
+            scenario.promises().stream()
+                .filter(check -> !scenario.promisedByDefault().contains(check.promise()))
+                .toList());
   }
 
   @ParameterizedTest

@@ -126,7 +126,7 @@ class NeedsTest {
 
     Called run = simulate(scenario(environment, BLACKOUT, "leaders-at-once: { at-most: 1 }"));
 
-    assertThat(run.exitCode()).as(run.output()).isZero();
+    assertThat(run.exitCode()).as(run.output()).isEqualTo(3);
     assertThat(obstacles(SafetyFact.LOST_WRITES)).singleElement().asString().contains("fsync=off");
     assertThat(obstacles(SafetyFact.TWO_PRIMARIES)).isEmpty();
     Called judged =
@@ -304,7 +304,7 @@ class NeedsTest {
             "--json",
             "--junit-xml=" + xml);
 
-    assertThat(run.exitCode()).as(run.error()).isZero();
+    assertThat(run.exitCode()).as(run.error()).isEqualTo(3);
     assertThat(run.error()).contains("1 skipped");
     assertThat(
             List.of(
@@ -312,7 +312,7 @@ class NeedsTest {
                 Files.readString(xml),
                 Files.readString(run().resolve("results.json"))))
         .allSatisfy(text -> assertThat(text).contains("skipped", strict, "needs strict"));
-    assertThat(Called.with("judge", run().toString()).exitCode()).isZero();
+    assertThat(Called.with("judge", run().toString()).exitCode()).isEqualTo(3);
   }
 
   @Test

@@ -24,10 +24,10 @@ class QualifiedResultTest {
   @ValueSource(strings = {"power-off: leader, wait: 10s", "power-off: leader", "kill: proxy"})
   void an_outage_that_the_final_healing_ended_is_a_lower_limit(String steps) throws IOException {
     Called called = simulate(WRITES, steps, ONE_MINUTE);
-    assertThat(called.exitCode()).as(called.error()).isZero();
+    assertThat(called.exitCode()).as(called.error()).isEqualTo(3);
     assertThat(called.output())
-        .containsPattern("writes out +at least .*writes resumed only after")
-        .contains("Every promise held, but it is unknown how long writes can be out.");
+        .containsPattern("writes out +at least.*writes resumed only after")
+        .containsPattern("writes-out .* inconclusive .* writes out at least");
     assertThat(page()).content().contains("<header class=\"inconclusive\">");
   }
 
@@ -43,7 +43,7 @@ class QualifiedResultTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"synchronous, Every promise held.", "strict, how long writes can be out"})
+  @CsvSource({"synchronous, Every promise held.", "strict, writes-out: inconclusive"})
   void after_a_failover_the_healing_matters_only_if_the_old_primary_is_needed(
       String mode, String result) throws IOException {
     environment = "replication: { mode: " + mode + " }";

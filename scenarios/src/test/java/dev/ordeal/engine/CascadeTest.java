@@ -37,7 +37,7 @@ final class CascadeTest {
     Evidence evidence = SimulatedRun.run(scenario, 1);
 
     assertThat(Judgement.of(scenario, evidence).verdicts())
-        .hasSize(2)
+        .hasSizeGreaterThan(2)
         .allSatisfy(
             verdict -> assertThat(verdict.outcome()).as(verdict.words()).isEqualTo(Outcome.PASS));
   }

@@ -2,7 +2,6 @@ package dev.ordeal.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checks.Check;
 import dev.ordeal.checks.ReadsMisrouted;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -95,8 +94,8 @@ class RoutesTest {
           route: {through: a, writes: a, reads: a}, proxy: {balance: source}    | 3 |
           proxy: {name: a}                                                      | 3 |
           """)
-  void promises_that_the_route_does_not_make_are_left_out_with_a_note(
-      String route, int judged, String note) throws IOException {
+  void promises_that_the_route_does_not_make_are_not_judged(String route, int judged, String note)
+      throws IOException {
     Scenario scenario = read(route, "kill: leader", ABOUT_READS).orElseThrow();
 
     assertThat(Applicability.of(scenario, false).notes())
@@ -104,9 +103,9 @@ class RoutesTest {
         .map(line -> line.split("`", -1)[1])
         .containsExactly(note == null ? new String[0] : note.split(" ", -1));
     assertThat(scenario.promises())
-        .map(Check::promise)
-        .hasSize(judged)
-        .noneMatch(promise -> note != null && note.contains(promise));
+        .filteredOn(NotJudged.class::isInstance)
+        .hasSize(3 - judged)
+        .allMatch(check -> note != null && note.contains(check.promise()));
     assertThat(scenario.workload().readsPerSecond()).isPositive();
   }
 

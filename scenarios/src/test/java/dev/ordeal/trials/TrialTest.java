@@ -71,12 +71,12 @@ class TrialTest {
     Path run = folder.resolve("run");
 
     String words =
-        Simulation.run(scenario, file, 1, run, List.of()).judgement().verdicts().getLast().words();
+        Simulation.run(scenario, file, 1, run, List.of()).judgement().verdicts().get(1).words();
 
     assertThat(words)
         .containsPattern(
             "Failed part: the agent.*under `cut`.* logged .*could not renew the lease");
-    assertThat(Judgement.of(scenario, new RunFolder(run).read()).verdicts().getLast().words())
+    assertThat(Judgement.of(scenario, new RunFolder(run).read()).verdicts().get(1).words())
         .isEqualTo(words);
     assertThat(Files.readString(run.resolve("verdict.json"))).contains("Failed part: the agent");
     assertThat(Files.readString(run.resolve("page.html"))).contains("Failed part: the agent");

@@ -2,7 +2,6 @@ package dev.ordeal.checks.linearizability;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -30,7 +29,26 @@ public final class Linearization {
     record Unknown() implements Result {}
   }
 
-  private record Configuration(BitSet placed, long state) {}
+  /**
+   * The set of linearized operations as a hash of 128 bits, since a copy of each set would take
+   * memory in the square of the history's length. Among a billion sets, the chance of a collision
+   * is below 10^-20.
+   */
+  private record Placed(long high, long low) {
+    Placed toggled(Entry call) {
+      return new Placed(high ^ mix(2L * call.index + 1), low ^ mix(2L * call.index + 2));
+    }
+
+    /** The finalizer of SplitMix64. */
+    private static long mix(long number) {
+      long bits = number * 0x9e3779b97f4a7c15L;
+      bits = (bits ^ (bits >>> 30)) * 0xbf58476d1ce4e5b9L;
+      bits = (bits ^ (bits >>> 27)) * 0x94d049bb133111ebL;
+      return bits ^ (bits >>> 31);
+    }
+  }
+
+  private record Configuration(long high, long low, long state) {}
 
   private record Choice(Entry call, long stateBefore) {}
 
@@ -75,7 +93,7 @@ public final class Linearization {
   private final Entry head;
   private final Set<Configuration> seen = new HashSet<>();
   private final Deque<Choice> choices = new ArrayDeque<>();
-  private final BitSet placed = new BitSet();
+  private Placed placed = new Placed(0, 0);
   private long state;
   private int remainingAnswers;
   private int deepest = -1;
@@ -138,11 +156,11 @@ public final class Linearization {
     if (after.isEmpty()) {
       return false;
     }
-    placed.set(call.index);
-    if (!seen.add(new Configuration((BitSet) placed.clone(), after.getAsLong()))) {
-      placed.clear(call.index);
+    Placed more = placed.toggled(call);
+    if (!seen.add(new Configuration(more.high, more.low, after.getAsLong()))) {
       return false;
     }
+    placed = more;
     choices.push(new Choice(call, state));
     state = after.getAsLong();
     call.remove();
@@ -160,7 +178,7 @@ public final class Linearization {
       remainingAnswers++;
     }
     call.reinsert();
-    placed.clear(call.index);
+    placed = placed.toggled(call);
     state = choice.stateBefore();
   }
 

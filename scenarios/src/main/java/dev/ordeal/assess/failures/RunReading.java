@@ -40,11 +40,7 @@ public final class RunReading {
 
   public FailureResult result(
       StandardFailure failure, String folder, Timings timings, boolean waitsForOneStandby) {
-    // If only a step failed, the final rows were still read from a settled cluster.
-    RunSafety safety =
-        RunSafety.of(
-            run.evidence(),
-            recovered().equals(Optional.of(true)) ? List.of() : judgement.verdicts());
+    RunSafety safety = RunSafety.of(run.evidence(), judgement.verdicts());
     Optional<Long> lost = boxed(safety.lostWrites()).map(Math::round);
     Optional<Boolean> split =
         boxed(safety.primaries())

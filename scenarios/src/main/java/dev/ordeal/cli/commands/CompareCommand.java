@@ -55,6 +55,6 @@ public final class CompareCommand extends Subcommand {
     List<FinishedTrial> all = order.run(first, options.folder("compare", first), options, out);
     new ComparisonPrinter(out).print(all);
     resultFiles.write(all, options.skipped(), order.trials().size(), spec.commandLine());
-    return order.exitCode(all);
+    return order.exitCode(all, options.skipped());
   }
 }

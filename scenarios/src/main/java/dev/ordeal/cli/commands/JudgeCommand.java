@@ -93,8 +93,7 @@ public final class JudgeCommand extends Subcommand {
       out.println(
           VerdictJson.of(result, run.judgement(), run.evidence().run(), run.judgedByOther()));
     } else {
-      new VerdictPrinter(out, Terminal.ansi())
-          .print(run.judgement(), run.evidence(), run.safety().findings());
+      new VerdictPrinter(out, Terminal.ansi()).print(run.judgement(), run.evidence(), run.safety());
       run.judgedByOther().ifPresent(scenario -> out.println(scenario.note()));
       run.note().ifPresent(out::println);
     }
@@ -128,6 +127,9 @@ public final class JudgeCommand extends Subcommand {
       }
     }
     files.write(results, trials.skipped());
-    return TrialOrder.worstOutcome(trials.all()).orElse(ExitCode.INCONCLUSIVE);
+    boolean isComplete = trials.all().size() >= trials.planned() && trials.skipped().isEmpty();
+    return TrialOrder.worstOutcome(trials.all())
+        .filter(code -> isComplete || code == ExitCode.BROKEN)
+        .orElse(ExitCode.INCONCLUSIVE);
   }
 }

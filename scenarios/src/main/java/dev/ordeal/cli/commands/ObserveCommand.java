@@ -183,12 +183,11 @@ public final class ObserveCommand extends Subcommand {
             folder,
             List.of(new OutageLines(text, world)));
     try (var _ =
-            SignalHandler.awaiting(
-                "counting the lost writes", () -> trial.interrupt("interrupted"));
+            SignalHandler.ending("counting the lost writes", () -> trial.interrupt("interrupted"));
         environment) {
       Trial.Result result = trial.run(Environment::start);
       new VerdictPrinter(text, Terminal.ansi())
-          .print(result.judgement(), result.evidence(), result.safety().findings());
+          .print(result.judgement(), result.evidence(), result.safety());
       text.println("page: " + folder.resolve(RunFolder.PAGE));
       environment.close();
       environment.leftover().ifPresent(line -> text.println("warning: " + line));

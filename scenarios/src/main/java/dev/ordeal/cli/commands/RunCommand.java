@@ -119,7 +119,7 @@ public final class RunCommand extends Subcommand {
       List<FinishedTrial> all = order.run(chosenSeed, folder, options, textOut);
       new RunsPrinter(textOut).print(all, options.skipped().size(), folder);
       resultFiles.write(all, options.skipped(), sets.size(), spec.commandLine());
-      return order.exitCode(all);
+      return order.exitCode(all, options.skipped());
     }
   }
 
@@ -173,7 +173,7 @@ public final class RunCommand extends Subcommand {
               VerdictJson.of(RunResult.of(result), result.judgement(), result.evidence().run()));
     } else {
       new VerdictPrinter(textOut, Terminal.ansi())
-          .print(result.judgement(), result.evidence(), result.safety().findings());
+          .print(result.judgement(), result.evidence(), result.safety());
     }
     String repeatCommand =
         ShellCommand.ofRun(
@@ -183,7 +183,9 @@ public final class RunCommand extends Subcommand {
             environmentOptions.store(),
             environmentOptions.world().equals(Simulation.WORLD),
             chosenSeed);
-    runText.end(result.judgement(), result.folder(), repeatCommand).forEach(textOut::println);
+    runText
+        .end(result.judgement(), result.safety(), result.folder(), repeatCommand)
+        .forEach(textOut::println);
     textOut.flush();
     resultFiles.write(List.of(RunResult.of(result)), List.of());
     return ExitCode.of(result.judgement().outcome());

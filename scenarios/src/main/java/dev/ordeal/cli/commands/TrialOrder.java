@@ -13,6 +13,7 @@ import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.PhaseTimes;
+import dev.ordeal.trials.SkippedScenario;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.trials.TrialsOverview;
@@ -104,21 +105,26 @@ record TrialOrder(List<NextTrial> trials) {
   }
 
   /**
-   * The exit code of the worst outcome; {@link ExitCode#COULD_NOT_RUN} if a trial could not be run.
+   * The exit code of the worst outcome. A broken promise counts even if other trials could not be
+   * run.
+   *
+   * @param skipped the scenarios that do not apply, and so were not judged
    */
-  ExitCode exitCode(List<FinishedTrial> all) {
-    if (trials.stream()
+  ExitCode exitCode(List<FinishedTrial> all, List<SkippedScenario> skipped) {
+    Optional<ExitCode> worst = worstOutcome(all);
+    if (worst.equals(Optional.of(ExitCode.BROKEN))) {
+      return ExitCode.BROKEN;
+    }
+    if (all.size() < trials.size()
+        && trials.stream()
             .anyMatch(next ->
-                Drill.of(next.set().scenario().plan()).flatMap(Drill::stopReason).isPresent())
-        && all.size() < trials.size()) {
-      return worstOutcome(all)
-          .map(code -> code == ExitCode.HELD ? ExitCode.INCONCLUSIVE : code)
-          .orElse(ExitCode.COULD_NOT_RUN);
+                Drill.of(next.set().scenario().plan()).flatMap(Drill::stopReason).isPresent())) {
+      return worst.isPresent() ? ExitCode.INCONCLUSIVE : ExitCode.COULD_NOT_RUN;
     }
     if (all.size() < trials.size() || all.stream().anyMatch(trial -> trial.judgement().isEmpty())) {
       return ExitCode.COULD_NOT_RUN;
     }
-    return worstOutcome(all).orElse(ExitCode.HELD);
+    return worst.filter(_ -> skipped.isEmpty()).orElse(ExitCode.INCONCLUSIVE);
   }
 
   /** The exit code for the worst outcome among {@code all}; empty if none was judged. */

@@ -47,7 +47,7 @@ public final class TrialsCommand extends Subcommand {
       List<FinishedTrial> all = order.run(first, folder, options, out);
       new TrialsPrinter(out).print(all);
       resultFiles.write(all, options.skipped(), order.trials().size(), spec.commandLine());
-      return order.exitCode(all);
+      return order.exitCode(all, options.skipped());
     }
   }
 }

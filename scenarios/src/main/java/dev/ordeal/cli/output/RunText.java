@@ -1,5 +1,7 @@
 package dev.ordeal.cli.output;
 
+import dev.ordeal.certificate.RunSafety;
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
@@ -13,6 +15,7 @@ import dev.ordeal.trials.StoreChoice;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The text before and after a run's verdict.
@@ -40,7 +43,7 @@ public record RunText(Scenario read, Scenario effective, String world) {
    * @param folder the run folder
    * @param command the command that repeats the run
    */
-  public List<String> end(Judgement judgement, Path folder, String command) {
+  public List<String> end(Judgement judgement, RunSafety safety, Path folder, String command) {
     List<String> lines = new ArrayList<>(replacedTimes());
     if (judgement.surprises().stream().anyMatch(RunText::isLongOutage)) {
       lines.add(
@@ -61,8 +64,18 @@ public record RunText(Scenario read, Scenario effective, String world) {
                     AgentDescription.names(effective.plan()),
                     ExitCode.of(judgement.outcome()).number()));
       }
+    } else {
+      unpromisedHarm(safety).ifPresent(lines::add);
     }
     return lines;
+  }
+
+  /** The last line of a run in which every promise held, although it did harm. */
+  public static Optional<String> unpromisedHarm(RunSafety safety) {
+    List<SafetyFinding> harms = SafetyFinding.violations(RunSafety.headlines(List.of(safety)));
+    return harms.isEmpty()
+        ? Optional.empty()
+        : Optional.of(SafetyFinding.qualified("The exit code is 0", true, harms) + ".");
   }
 
   private static boolean isLongOutage(Verdict verdict) {

@@ -5,16 +5,19 @@ import static dev.ordeal.terminal.TextTable.text;
 import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.WriteLatency;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.checks.VerdictTable;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.terminal.TextTable;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Help.Ansi;
 
@@ -32,7 +35,8 @@ public final class VerdictPrinter {
    * Prints the safety facts, the table of verdicts, the write latency, and explanations of the
    * promises that did not hold.
    */
-  public void print(Judgement judgement, Evidence evidence, List<SafetyFinding> safety) {
+  public void print(Judgement judgement, Evidence evidence, RunSafety facts) {
+    List<SafetyFinding> safety = RunSafety.headlines(List.of(facts));
     out.println();
     new ResultLines(out).print(safety);
     out.println();
@@ -46,6 +50,7 @@ public final class VerdictPrinter {
                 text("expected", row -> alternatives(judgement.expected().of(row.promise()))),
                 text("measured", VerdictTable.Row::measured))));
     out.println(WriteLatency.of(evidence).summary());
+    lostSessions(evidence).ifPresent(out::println);
     for (Verdict verdict : judgement.verdicts()) {
       if (verdict.outcome() != Outcome.PASS) {
         out.println(
@@ -62,12 +67,26 @@ public final class VerdictPrinter {
     out.println(summary(judgement, safety));
   }
 
+  private static Optional<String> lostSessions(Evidence evidence) {
+    List<Event.ClientInterrupted> all = evidence.list(Event.ClientInterrupted.class);
+    long firstFaultNs = Run.of(evidence).firstFaultNs().orElse(Long.MAX_VALUE);
+    return all.stream()
+        .findFirst()
+        .map(first ->
+            "Idle clients lost %s, %d of them before any fault; the first error was %s."
+                .formatted(
+                    TerminalText.count(all.size(), "session"),
+                    all.stream().filter(each -> each.failedNs() < firstFaultNs).count(),
+                    TerminalText.line(first.error())));
+  }
+
   private String summary(Judgement judgement, List<SafetyFinding> safety) {
     String summary =
         switch (judgement.outcome()) {
           case PASS -> SafetyFinding.qualified("Every promise held", true, safety) + ".";
-          case INCONCLUSIVE -> "Inconclusive: insufficient evidence.";
-          case FAIL -> "A promise was broken.";
+          case INCONCLUSIVE ->
+              SafetyFinding.qualified("Inconclusive: insufficient evidence", false, safety) + ".";
+          case FAIL -> SafetyFinding.qualified("A promise was broken", false, safety) + ".";
         };
     String surprise = judgement.surprises().isEmpty() ? "" : " This result was not expected.";
     return coloured(SafetyFinding.colour(judgement.outcome(), safety), summary) + surprise;

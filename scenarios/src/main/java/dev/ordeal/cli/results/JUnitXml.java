@@ -102,8 +102,10 @@ final class JUnitXml {
         verdict(test, verdict, judgement.expected(), result);
         time = 0;
       }
-      if (judgement.outcome() == Outcome.PASS) {
-        for (SafetyFinding found : SafetyFinding.caveats(result.safety().findings())) {
+      // Beside a verdict that did not hold, a fact is named only if it shows a harm that is
+      // allowed.
+      for (SafetyFinding found : SafetyFinding.caveats(result.safety().findings())) {
+        if (judgement.outcome() == Outcome.PASS || result.safety().isAllowedHarm(found)) {
           set(
               child(testCase(suite, className, found.name() + suffix, 0), "skipped"),
               "message",

@@ -12,6 +12,7 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.language.NotJudged;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.RepeatCommand;
@@ -55,8 +56,16 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
             .filter(verdict -> !verdict.promise().equals("story"))
             .map(verdict -> verdict.promise() + " " + verdict.bound())
             .toList();
-    if (judged.isEmpty()
-        || judged.equals(original.promises().stream().map(ObjectiveOfRun::text).toList())) {
+    // Runs of earlier releases have no verdicts on the defaults, or on promises that were left out.
+    List<String> own =
+        original.promises().stream()
+            .filter(check ->
+                judged.contains(text(check))
+                    || !(check instanceof NotJudged
+                        || original.promisedByDefault().contains(check.promise())))
+            .map(ObjectiveOfRun::text)
+            .toList();
+    if (judged.isEmpty() || judged.equals(own)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -62,14 +62,19 @@ final class OpenMetrics {
   }
 
   private void add(String name, String unit, ObservedFact fact, Map<String, String> labels) {
-    boolean isComplete = fact.value().isPresent() && fact.gap().isEmpty();
+    boolean isComplete = fact.value().isPresent() && !fact.isLowerBound();
     family("ordeal_safety_unobserved", Type.GAUGE, "", "Runs that did not fully observe a fact.")
         .add(with(labels, "fact", name), isComplete ? 0 : 1);
     String metric = metricName("safety_" + name, new Unit(unit, 1));
     fact.value()
         .ifPresent(value ->
             family(metric, Type.SUMMARY, unit, "A safety fact, promised or not.")
-                .add(labels, value));
+                .add(isComplete ? labels : lowerBound(labels), value));
+  }
+
+  /** Lower bounds are a series of their own, so that no quantile mixes them with exact values. */
+  private static Map<String, String> lowerBound(Map<String, String> labels) {
+    return with(labels, "certainty", "at least");
   }
 
   private void add(Verdict verdict, Map<String, String> labels) {
@@ -78,7 +83,9 @@ final class OpenMetrics {
     for (Outcome each : Outcome.values()) {
       promises.add(with(labels, "verdict", each.text()), verdict.outcome() == each ? 1 : 0);
     }
-    verdict.figures().stream().filter(Figure::hasValue).forEach(figure -> add(figure, labels));
+    verdict.figures().stream()
+        .filter(Figure::hasValue)
+        .forEach(figure -> add(figure, figure.isLowerBound() ? lowerBound(labels) : labels));
   }
 
   private void add(Figure figure, Map<String, String> labels) {

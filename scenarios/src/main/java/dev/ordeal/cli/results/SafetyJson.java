@@ -1,11 +1,13 @@
 package dev.ordeal.cli.results;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
@@ -13,9 +15,15 @@ import java.util.stream.Stream;
  * A safety fact in the JSON results.
  *
  * @param value absent if it was not observed
+ * @param atLeast present if the value is only a lower bound
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
-record SafetyJson(String name, Outcome outcome, String words, OptionalDouble value) {
+record SafetyJson(
+    String name,
+    Outcome outcome,
+    String words,
+    OptionalDouble value,
+    @JsonProperty("at_least") Optional<Boolean> atLeast) {
 
   /** The positions of the first two are released. */
   static List<SafetyJson> of(RunSafety run) {
@@ -28,7 +36,11 @@ record SafetyJson(String name, Outcome outcome, String words, OptionalDouble val
                 .filter(each -> each.name().equals(fact.getKey()))
                 .map(each ->
                     new SafetyJson(
-                        each.name(), each.outcome(), each.text(), fact.getValue().value())))
+                        each.name(),
+                        each.outcome(),
+                        each.text(),
+                        fact.getValue().value(),
+                        Optional.of(true).filter(_ -> fact.getValue().isLowerBound()))))
         .toList();
   }
 }

@@ -48,7 +48,8 @@ class StatedLossTest {
     assertThat(judged.exitCode()).as(judged.error()).isZero();
     assertThat(judged.output())
         .containsPattern("lost writes  " + LOSS)
-        .contains("split brain  none\n", "Every promise held, but acknowledged writes were lost.");
+        .contains(
+            "split brain  none\n", "Every promise held, but 40 acknowledged writes were lost.");
     assertThat(sample.run(1).resolve("page.html"))
         .content()
         .contains(HELD, "<header class=\"inconclusive\">")

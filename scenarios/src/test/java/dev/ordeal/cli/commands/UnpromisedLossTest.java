@@ -115,6 +115,7 @@ class UnpromisedLossTest {
                 start: [node1, node2, node3]
             promises:
               leader-changes: { at-most: 9 }
+            allow: lost-writes
             """);
     String line = "lost writes  not observed: .*fsync";
     assertThat(call("run", file.toString())).containsPattern(line);

@@ -1,0 +1,209 @@
+package dev.ordeal.evidence;
+
+import dev.ordeal.names.Lsn;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.IntToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * Splits an event of a frequent kind into its numbers and a pattern, which is the event without
+ * them. Most events of a run share a few patterns.
+ *
+ * @param width the count of the numbers
+ * @param join the event, from its pattern and its numbers by their index
+ */
+record Packing<T extends Event>(
+    Class<T> kind,
+    int width,
+    Function<T, long[]> numbers,
+    UnaryOperator<T> pattern,
+    BiFunction<T, IntToLongFunction, T> join) {
+  private static final long NO_POSITION = -1;
+
+  private static final Pattern POSITION =
+      Pattern.compile("(0|[1-9A-F][0-9A-F]{0,6})/(0|[1-9A-F][0-9A-F]{0,7})");
+
+  static final List<Packing<?>> ALL =
+      List.of(
+          new Packing<>(
+              Event.ClientOperation.class,
+              6,
+              e ->
+                  new long[] {
+                    e.atNs(),
+                    e.id(),
+                    e.scheduledNs(),
+                    e.sentNs(),
+                    e.value().orElse(0L),
+                    e.expected().orElse(0L)
+                  },
+              e ->
+                  new Event.ClientOperation(
+                      0,
+                      0,
+                      e.process(),
+                      e.session(),
+                      e.path(),
+                      e.kind(),
+                      0,
+                      0,
+                      e.outcome(),
+                      e.key(),
+                      e.value().map(_ -> 0L),
+                      e.expected().map(_ -> 0L),
+                      e.servedBy(),
+                      e.timeline(),
+                      e.error()),
+              (e, row) ->
+                  new Event.ClientOperation(
+                      row.applyAsLong(0),
+                      row.applyAsLong(1),
+                      e.process(),
+                      e.session(),
+                      e.path(),
+                      e.kind(),
+                      row.applyAsLong(2),
+                      row.applyAsLong(3),
+                      e.outcome(),
+                      e.key(),
+                      e.value().map(_ -> row.applyAsLong(4)),
+                      e.expected().map(_ -> row.applyAsLong(5)),
+                      e.servedBy(),
+                      e.timeline(),
+                      e.error())),
+          new Packing<>(
+              Event.CommitProbe.class,
+              2,
+              e -> new long[] {e.atNs(), e.sentNs()},
+              e -> new Event.CommitProbe(0, 0, e.node(), e.result(), e.timeline()),
+              (e, row) ->
+                  new Event.CommitProbe(
+                      row.applyAsLong(0), row.applyAsLong(1), e.node(), e.result(), e.timeline())),
+          new Packing<>(
+              Event.ServerSample.class,
+              3,
+              e -> new long[] {e.atNs(), e.sentNs(), position(e)},
+              e ->
+                  new Event.ServerSample(
+                      0,
+                      0,
+                      e.node(),
+                      e.reach(),
+                      e.role(),
+                      e.timeline(),
+                      e.lsn().filter(_ -> position(e) == NO_POSITION),
+                      e.streaming()),
+              (e, row) ->
+                  new Event.ServerSample(
+                      row.applyAsLong(0),
+                      row.applyAsLong(1),
+                      e.node(),
+                      e.reach(),
+                      e.role(),
+                      e.timeline(),
+                      row.applyAsLong(2) == NO_POSITION
+                          ? e.lsn()
+                          : Optional.of(new Lsn(row.applyAsLong(2)).toString()),
+                      e.streaming())),
+          new Packing<>(
+              Event.AgentSample.class,
+              2,
+              e -> new long[] {e.atNs(), e.sentNs()},
+              e ->
+                  new Event.AgentSample(
+                      0,
+                      0,
+                      e.node(),
+                      e.reach(),
+                      e.primaryStatus(),
+                      e.replicaStatus(),
+                      e.state(),
+                      e.role(),
+                      e.timeline()),
+              (e, row) ->
+                  new Event.AgentSample(
+                      row.applyAsLong(0),
+                      row.applyAsLong(1),
+                      e.node(),
+                      e.reach(),
+                      e.primaryStatus(),
+                      e.replicaStatus(),
+                      e.state(),
+                      e.role(),
+                      e.timeline())),
+          new Packing<>(
+              Event.FastFailoverSample.class,
+              1,
+              e -> new long[] {e.atNs()},
+              e -> new Event.FastFailoverSample(0, e.node(), e.obstacle(), e.timeout()),
+              (e, row) ->
+                  new Event.FastFailoverSample(
+                      row.applyAsLong(0), e.node(), e.obstacle(), e.timeout())),
+          new Packing<>(
+              Event.StoreProbe.class,
+              2,
+              e -> new long[] {e.atNs(), e.sentNs()},
+              e -> new Event.StoreProbe(0, 0, e.member(), e.reach()),
+              (e, row) ->
+                  new Event.StoreProbe(
+                      row.applyAsLong(0), row.applyAsLong(1), e.member(), e.reach())),
+          new Packing<>(
+              Event.ProxySample.class,
+              2,
+              e -> new long[] {e.atNs(), e.totalSessions()},
+              e ->
+                  new Event.ProxySample(
+                      0, e.proxy(), e.backend(), e.node(), e.up(), e.sessions(), 0),
+              (e, row) ->
+                  new Event.ProxySample(
+                      row.applyAsLong(0),
+                      e.proxy(),
+                      e.backend(),
+                      e.node(),
+                      e.up(),
+                      e.sessions(),
+                      row.applyAsLong(1))),
+          new Packing<>(
+              Event.ProxySilent.class,
+              2,
+              e -> new long[] {e.atNs(), e.sentNs()},
+              e -> new Event.ProxySilent(0, 0, e.proxy(), e.reach()),
+              (e, row) ->
+                  new Event.ProxySilent(
+                      row.applyAsLong(0), row.applyAsLong(1), e.proxy(), e.reach())),
+          new Packing<>(
+              Event.AddressSample.class,
+              2,
+              e -> new long[] {e.atNs(), e.sentNs()},
+              e -> new Event.AddressSample(0, 0, e.member(), e.held()),
+              (e, row) ->
+                  new Event.AddressSample(
+                      row.applyAsLong(0), row.applyAsLong(1), e.member(), e.held())),
+          new Packing<>(
+              Event.RecoverySample.class,
+              1,
+              e -> new long[] {e.atNs()},
+              e -> new Event.RecoverySample(0, e.node(), e.work()),
+              (e, row) -> new Event.RecoverySample(row.applyAsLong(0), e.node(), e.work())),
+          new Packing<>(
+              Event.ApplicationCall.class,
+              3,
+              e -> new long[] {e.atNs(), e.number(), e.scheduledNs()},
+              e -> new Event.ApplicationCall(0, 0, 0, e.error()),
+              (e, row) ->
+                  new Event.ApplicationCall(
+                      row.applyAsLong(0), row.applyAsLong(1), row.applyAsLong(2), e.error())));
+
+  /** A text that would not be restored as it is stays in the pattern. */
+  private static long position(Event.ServerSample sample) {
+    return sample
+        .lsn()
+        .filter(text -> POSITION.matcher(text).matches())
+        .map(text -> Lsn.parse(text).bytes())
+        .orElse(NO_POSITION);
+  }
+}

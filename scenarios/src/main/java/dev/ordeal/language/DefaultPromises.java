@@ -1,0 +1,63 @@
+package dev.ordeal.language;
+
+import dev.ordeal.checks.AcknowledgedWritesLost;
+import dev.ordeal.checks.ApplicationWrites;
+import dev.ordeal.checks.Check;
+import dev.ordeal.checks.LeadersAtOnce;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.promises.Capability;
+import dev.ordeal.yaml.Scalars;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The safety promises that a scenario makes unless it sets its own bounds, or allows the harm. */
+public final class DefaultPromises {
+  /** What a scenario can list under {@code allow}. */
+  enum Harm {
+    SPLIT_BRAIN,
+    LOST_WRITES
+  }
+
+  private static final Check ONE_PRIMARY = new LeadersAtOnce(1);
+  private static final Check NO_LOSS = new AcknowledgedWritesLost(0, 0);
+  private static final Check NO_APPLICATION_LOSS =
+      new ApplicationWrites(ApplicationWrites.Kind.LOST, 0, 0);
+
+  /** The names of all promises that can be made by default. */
+  public static final List<String> NAMES =
+      List.of(ONE_PRIMARY.promise(), NO_LOSS.promise(), NO_APPLICATION_LOSS.promise());
+
+  private DefaultPromises() {}
+
+  /**
+   * @param own the promises in the file
+   */
+  static List<Check> of(
+      EnvironmentPlan plan, WorkloadPlan workload, List<Harm> allowed, List<Check> own) {
+    List<Check> defaults = new ArrayList<>();
+    if (!allowed.contains(Harm.SPLIT_BRAIN)
+        && plan.existing().filter(cluster -> cluster.members().isEmpty()).isEmpty()) {
+      defaults.add(ONE_PRIMARY);
+    }
+    if (!allowed.contains(Harm.LOST_WRITES) && plan.offers(Capability.SYNCHRONOUS_MODE)) {
+      if (workload.writesPerSecond() > 0) {
+        defaults.add(NO_LOSS);
+      }
+      if (workload
+          .application()
+          .filter(load -> load.http().stream().allMatch(http -> http.readBack().isPresent()))
+          .isPresent()) {
+        defaults.add(NO_APPLICATION_LOSS);
+      }
+    }
+    defaults.removeIf(
+        check -> own.stream().anyMatch(each -> each.promise().equals(check.promise())));
+    return defaults;
+  }
+
+  /** The word under {@code allow} that withdraws the default promise. */
+  public static String allowance(String promise) {
+    return Scalars.word(
+        promise.equals(ONE_PRIMARY.promise()) ? Harm.SPLIT_BRAIN : Harm.LOST_WRITES);
+  }
+}
