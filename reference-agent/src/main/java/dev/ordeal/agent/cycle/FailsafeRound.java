@@ -31,6 +31,7 @@ record FailsafeRound(AgentParts parts, AgentState agentState, LeaseKeeper keeper
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("name", seen.me());
     body.putAll(parts.addresses());
+    body.put("agent", MemberIdentity.AGENT);
     Map<String, Object> slots = new LinkedHashMap<>();
     SlotPositions.of(seen, agentState.slots()).forEach((name, lsn) -> slots.put(name, lsn.bytes()));
     body.put("slots", slots);
