@@ -99,6 +99,22 @@ public interface SynchronousContract extends ServerFixture {
   }
 
   @Test
+  default void a_standby_that_was_started_with_names_has_them_in_effect_at_once() {
+    at(place -> {
+      Node one = Cluster.primary(place);
+      Node two = place.two();
+      Cluster.replica(place, two, one);
+      two.postgres().inspect();
+      two.postgres()
+          .configure(Settings.with(place.settings(), new TreeMap<>(), SynchronousMode.ON));
+      shownNames(place, two, "three");
+      two.postgres().stop(StopMode.FAST, LIMIT);
+      two.postgres().startAsReplica(Optional.empty(), LIMIT);
+      assertThat(effectiveAt(two)).isPresent();
+    });
+  }
+
+  @Test
   default void a_local_commit_waits_for_no_standby() {
     at(place -> {
       Node one = place.one();

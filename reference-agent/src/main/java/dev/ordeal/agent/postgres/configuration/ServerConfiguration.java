@@ -25,6 +25,7 @@ public final class ServerConfiguration {
   private volatile Optional<String> synchronousNames = Optional.empty();
   private volatile boolean upstreamIsKnown;
   private volatile NamesInFile namesInFile = NamesInFile.UNKNOWN;
+  private volatile Map<Long, NamesInFile> namesAtLaunch = Map.of();
 
   /** A previous agent may have ended between writing the files and the reload. */
   private volatile boolean unread = true;
@@ -209,5 +210,15 @@ public final class ServerConfiguration {
   public synchronized void writeForRecovery(CustomMethod method) {
     written = Optional.empty();
     files.writeForRecovery(dynamic, method, managedNames());
+  }
+
+  /** The server is launched with the present file; {@code start} is the number of that start. */
+  public void onLaunch(long start) {
+    namesAtLaunch = Map.of(start, namesInFile);
+  }
+
+  /** Empty if the server was found running. */
+  public Optional<NamesInFile> namesAtLaunch(long start) {
+    return Optional.ofNullable(namesAtLaunch.get(start));
   }
 }

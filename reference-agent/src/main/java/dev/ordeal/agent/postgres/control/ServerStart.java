@@ -86,6 +86,7 @@ public final class ServerStart {
     // A connection to the previous server process would fail once and look like a missing answer.
     parts.queries().close();
     parts.state().starting(starting);
+    parts.configuration().onLaunch(parts.state().starts());
     parts.postmaster().start(commandLine);
     // The key may have been released while the launch waited for a disk.
     if (!mayRun.getAsBoolean()) {

@@ -31,6 +31,7 @@ final class SynchronousNamesWatch {
 
   private final ServerComponents parts;
   private @Nullable Task task;
+  private long seenStarts;
   private Optional<Loaded> loaded = Optional.empty();
   private Optional<Lsn> position = Optional.empty();
 
@@ -52,6 +53,21 @@ final class SynchronousNamesWatch {
    */
   synchronized Optional<Lsn> effectiveAt(ServerAnswer answer, Moment asked) {
     Version version = version();
+    if (seenStarts != version.starts) {
+      seenStarts = version.starts;
+      // The processes of a standby have read the file when they started, and no commit has preceded
+      // that.
+      parts
+          .configuration()
+          .namesAtLaunch(seenStarts)
+          .filter(names -> names.complete() && answer.recovery().isPresent())
+          .ifPresent(names -> {
+            loaded =
+                Optional.of(
+                    new Loaded(new Version(names, seenStarts), asked.minus(Duration.ofNanos(1))));
+            position = Optional.empty();
+          });
+    }
     Optional<Loaded> current = loaded.filter(known -> known.version.equals(version));
     if (!version.names.are(answer.names())) {
       if (current.isPresent()) {
