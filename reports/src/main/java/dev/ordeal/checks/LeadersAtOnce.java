@@ -154,7 +154,9 @@ public record LeadersAtOnce(int atMost) implements Check {
       if (before.isPresent() && after.isPresent() && !before.equals(after)) {
         var term = new Span(before.get(), changes.get(i - 1).atNs(), changes.get(i).atNs());
         boolean isTakenBack =
-            i > 1 && isRestored(run, i - 1) && changes.get(i - 2).leader().equals(after);
+            i > 1
+                && isRestored(run, i - 1)
+                && run.leaders().lastUpTo(changes.get(i - 2).atNs()).map(Span::node).equals(after);
         if (!isRestored(run, i) && !isTakenBack) {
           judgeDirectHandover(run, term, after.get(), findings);
         }

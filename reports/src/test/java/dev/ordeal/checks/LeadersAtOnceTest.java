@@ -340,6 +340,17 @@ class LeadersAtOnceTest {
     Runs.fails(check, olderKeyAfter("a copy of the keys"), "from node2 to node1");
   }
 
+  @Test
+  void a_leader_in_failsafe_mode_may_take_back_a_restored_key_after_its_own_has_expired() {
+    Runs.passes(
+        new LeadersAtOnce(1),
+        Runs.failover()
+            .leader(16_000, "")
+            .fault(17_000, 17_000, 2, "store-snapshot", "all keys")
+            .leader(17_200, "node1")
+            .leader(17_500, "node2"));
+  }
+
   private static EvidenceBuilder olderKeyAfter(String snapshotTarget) {
     return Runs.failover()
         .fault(17_000, 17_000, 2, "store-snapshot", snapshotTarget)
