@@ -63,8 +63,11 @@ public final class BusySchedules {
     var extras =
         RandomSteps.of(RealWorld.of(seed).random("busy extras"), plan, Exploration.FIRST_GENERATOR);
     if (extras.random().nextBoolean()) {
+      String kind = extras.pick("physical", "logical");
+      // On a standby, a new logical slot waits for the primary's next snapshot record.
       steps.addFirst(
-          ForeignConfirmations.receiver("every-node", extras.pick("physical", "logical"), extras));
+          ForeignConfirmations.receiver(
+              kind.equals("logical") ? "leader" : "every-node", kind, extras));
     }
     Optional<Duration> due =
         Optional.of(ScheduledOperations.soon(extras)).filter(_ -> extras.between(1, 3) == 1);

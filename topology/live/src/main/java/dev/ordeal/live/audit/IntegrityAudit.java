@@ -178,11 +178,46 @@ public record IntegrityAudit(
 
   private void check(Subject subject, NodeName node, Attempt<Optional<String>> damage) {
     try {
-      Optional<String> found = damage.get();
+      Optional<String> found = acrossRestart(node, damage);
       report(subject, node, Optional.of(found.isEmpty()), found.orElse(""));
     } catch (SQLException | EnvironmentFailed e) {
       report(subject, node, Optional.empty(), String.valueOf(e.getMessage()));
     }
+  }
+
+  /**
+   * An agent restarts a replica to load the logical slots that it has copied, which ends a check.
+   */
+  private <T> T acrossRestart(NodeName node, Attempt<T> check) throws SQLException {
+    List<String> started = startTime(node);
+    try {
+      return check.get();
+    } catch (SQLException failure) {
+      if (startTime(node).equals(started)) {
+        throw failure;
+      }
+      return check.get();
+    }
+  }
+
+  /** Waits for a server that is being restarted. */
+  private List<String> startTime(NodeName node) throws SQLException {
+    Moment deadline = world.monotonic().plus(CATCH_UP_LIMIT);
+    while (true) {
+      try {
+        return server(node).column("SELECT pg_postmaster_start_time()::text");
+      } catch (SQLException failure) {
+        if (world.monotonic().isAfter(deadline) || !isRestart(failure)) {
+          throw failure;
+        }
+        world.sleep(POLL_INTERVAL);
+      }
+    }
+  }
+
+  /** A refused or broken connection, or a server that shuts down or starts. */
+  private static boolean isRestart(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).matches("08...|57P0.");
   }
 
   private void report(Subject subject, NodeName node, Optional<Boolean> intact, String words) {
