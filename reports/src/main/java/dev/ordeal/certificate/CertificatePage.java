@@ -13,7 +13,6 @@ import dev.ordeal.pages.PageFrame;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
 
 /**
  * The certificate as one HTML file, which needs no other file and no script. It has a place for the
@@ -100,8 +99,8 @@ final class CertificatePage {
     page.append(picture.svg());
     page.append(
         Html.paragraph(
-            "Share of the %s conclusive trials up to each value. The dashed line is the promised share."
-                .formatted(picture.trials())));
+            "Share of the %s up to each value. The dashed line is the promised share."
+                .formatted(measured(promise))));
     page.append("<div class=\"wide\"><table>\n<thead><tr>");
     page.append(Html.element("th", "share"));
     page.append(Html.element("th", "at most"));
@@ -113,16 +112,23 @@ final class CertificatePage {
     page.append("</tr></thead>\n<tbody>\n");
     for (Quantile quantile : distribution.quantiles()) {
       page.append("<tr>").append(Html.element("td", CertificateText.percent(quantile.share())));
-      page.append(Html.element("td", value(quantile.value(), promise)));
+      page.append(Html.element("td", quantile.figure(promise.unit()).text()));
       page.append(Html.element("td", limits(quantile, promise))).append("</tr>\n");
     }
     page.append("</tbody></table></div>\n");
     page.append(
         Html.paragraph(
-            "Independence of trials: "
-                + Independence.of(promise, certification.trials()).text()
-                + "."));
+            "Independence of trials: " + Independence.of(promise, certification).text() + "."));
     page.append("</section>\n");
+  }
+
+  private String measured(Promise promise) {
+    List<Certification.Found> all = promise.measuredIn(certification.trials());
+    long lowerBounds = all.stream().filter(Certification.Found::isLowerBound).count();
+    return all.size()
+        + (lowerBounds == 0
+            ? " conclusive trials"
+            : " measured trials, %s of them drawn at a lower bound,".formatted(lowerBounds));
   }
 
   private static String limits(Quantile quantile, Promise promise) {
@@ -130,10 +136,6 @@ final class CertificatePage {
     return quantile.atMost().isPresent()
         ? from + " to " + CertificateText.value(quantile.atMost(), promise.unit())
         : "from " + from + ", no upper limit";
-  }
-
-  private static String value(double value, Promise promise) {
-    return CertificateText.value(OptionalDouble.of(value), promise.unit());
   }
 
   private List<TrialRecord> of(String scenario) {
@@ -156,6 +158,7 @@ final class CertificatePage {
                   + " fault and every other random choice."));
       page.append(
           TrialTable.of(
+              certification,
               promises.stream().filter(each -> each.scenario().equals(scenario)).toList(),
               of(scenario)));
       page.append("</section>\n");
@@ -235,14 +238,20 @@ final class CertificatePage {
                 + " or compare the fingerprint with one from a source that you trust. This"
                 + " command then checks that the certificate was signed with that key and has"
                 + " not been changed:"));
-    page.append("<pre>\n./ordeal verify certificate.html --key certificate-key.pub\n</pre>\n");
+    page.append("<pre>\n./ordeal verify certificate.html --key certificate-key.pub")
+        .append(certification.hasCertainty() ? " --without-files" : "")
+        .append("\n</pre>\n");
     page.append(
         Html.paragraph(
             "Without Ordeal, any tool for DSSE envelopes can check the signed data in this"
                 + " file. So can the following script; run it as python3 verify.py"
                 + " certificate.html certificate-key.pub:"));
     page.append("<pre>\n")
-        .append(Html.text(PageFrame.resource(CertificatePage.class, "verify.py")))
+        .append(
+            Html.text(
+                PageFrame.resource(
+                    CertificatePage.class,
+                    certification.hasCertainty() ? "verify.py" : "verify-3.py")))
         .append("</pre>\n</section>\n");
   }
 }

@@ -51,7 +51,7 @@ public record Certification(
     List<String> notShown,
     Optional<Plan> plan) {
   /** The version of the records that this Ordeal writes. */
-  public static final int SCHEMA = 3;
+  public static final int SCHEMA = 4;
 
   /** The largest number of trials in one certificate. */
   public static final int MAX_TRIALS = 20_000;
@@ -74,8 +74,21 @@ public record Certification(
    * @param firstSeed the seed of the first trial of each scenario; each further one has the next
    * @param earlierAttempts what the signer declared about earlier certifications of this objective;
    *     empty if the certification began before that could be declared
+   * @param recordedAttempts those that Ordeal recorded for the signing key; empty if it kept no
+   *     record
    */
-  public record Plan(long firstSeed, Optional<List<String>> earlierAttempts) {}
+  public record Plan(
+      long firstSeed,
+      Optional<List<String>> earlierAttempts,
+      Optional<List<EarlierAttempt>> recordedAttempts) {}
+
+  /**
+   * Whether it is of a version that has lower bounds, the scenarios' safety promises, and a test of
+   * independence that decides.
+   */
+  public boolean hasCertainty() {
+    return schema > 3;
+  }
 
   /** The first planned seed; in certificates of version 1, the lowest one that was run. */
   public long firstSeed() {
@@ -178,14 +191,20 @@ public record Certification(
       return unit.equals("s");
     }
 
-    /** What was measured in the conclusive trials of its scenario, in their order. */
+    /** What was measured in the trials of its scenario, in their order. */
     public double[] valuesIn(List<TrialRecord> trials) {
+      return measuredIn(trials).stream().flatMapToDouble(found -> found.value().stream()).toArray();
+    }
+
+    /** The results that have a value and are conclusive, or whose value is a lower bound. */
+    public List<Found> measuredIn(List<TrialRecord> trials) {
       return trials.stream()
           .filter(trial -> trial.scenario().equals(scenario))
           .flatMap(trial -> Stream.ofNullable(trial.promises().get(name)))
-          .filter(found -> found.outcome() != Outcome.INCONCLUSIVE)
-          .flatMapToDouble(found -> found.value().stream())
-          .toArray();
+          .filter(found ->
+              found.value().isPresent()
+                  && (found.outcome() != Outcome.INCONCLUSIVE || found.isLowerBound()))
+          .toList();
     }
   }
 
@@ -219,11 +238,27 @@ public record Certification(
     }
   }
 
-  /** A promise that must hold in every trial; {@code broken} is refuted by one trial. */
+  /**
+   * A promise that must hold in every trial; {@code broken} is refuted by one trial.
+   *
+   * @param ofScenario present for a safety promise of the scenario, which the objective does not
+   *     name
+   */
   public record InEveryTrial(
-      Promise promise, int trialsPlayed, int broken, int inconclusive, Result result) {
+      Promise promise,
+      int trialsPlayed,
+      int broken,
+      int inconclusive,
+      Result result,
+      Optional<Boolean> ofScenario) {
     public InEveryTrial {
       requireCounts(trialsPlayed, broken, inconclusive);
+    }
+
+    /** A promise of the objective. */
+    public InEveryTrial(
+        Promise promise, int trialsPlayed, int broken, int inconclusive, Result result) {
+      this(promise, trialsPlayed, broken, inconclusive, result, Optional.empty());
     }
   }
 
@@ -234,10 +269,24 @@ public record Certification(
    * @param greatest the greatest value of all trials
    * @param quantiles in the order of their shares
    */
-  public record Distribution(double bound, double greatest, List<Quantile> quantiles) {
+  public record Distribution(
+      double bound,
+      double greatest,
+      List<Quantile> quantiles,
+      Optional<Boolean> greatestIsLowerBound) {
     public Distribution {
       quantiles = List.copyOf(quantiles);
       requireFinite(bound, greatest);
+    }
+
+    /** Of exact values. */
+    public Distribution(double bound, double greatest, List<Quantile> quantiles) {
+      this(bound, greatest, quantiles, Optional.empty());
+    }
+
+    /** The greatest value, with its certainty. */
+    public Figure maximum(String unit) {
+      return figure(greatest, unit, greatestIsLowerBound);
     }
   }
 
@@ -247,12 +296,26 @@ public record Certification(
    *
    * @param share from 0 to 1: 0.5 for the median
    * @param atLeast the lower limit; empty if there are too few trials for one
-   * @param atMost the upper limit; empty if there are too few trials for one
+   * @param atMost the upper limit; empty if too few trials have an exact value
    */
   public record Quantile(
-      double share, double value, OptionalDouble atLeast, OptionalDouble atMost) {
+      double share,
+      double value,
+      OptionalDouble atLeast,
+      OptionalDouble atMost,
+      Optional<Boolean> valueIsLowerBound) {
     public Quantile {
       requireFinite(share, value, atLeast.orElse(0), atMost.orElse(0));
+    }
+
+    /** Of exact values. */
+    public Quantile(double share, double value, OptionalDouble atLeast, OptionalDouble atMost) {
+      this(share, value, atLeast, atMost, Optional.empty());
+    }
+
+    /** The value, with its certainty. */
+    public Figure figure(String unit) {
+      return Certification.figure(value, unit, valueIsLowerBound);
     }
   }
 
@@ -340,6 +403,12 @@ public record Certification(
               .or(other::details));
     }
 
+    /** Whether writes were lost or damaged, or there was split brain. */
+    public boolean hasViolation() {
+      return Stream.of(lostWrites, leaders, applicationLoss())
+          .anyMatch(found -> found.outcome() == Outcome.FAIL);
+    }
+
     /** Unknown if the run had no application. */
     public Found applicationLoss() {
       return details.flatMap(SafetyDetails::applicationLoss).orElse(Found.UNKNOWN);
@@ -350,27 +419,51 @@ public record Certification(
    * The result of one promise in one trial.
    *
    * @param value in the unit of the promise; empty if it is unknown
+   * @param atLeast present if the value is a lower bound; never before version 4
    */
-  public record Found(Outcome outcome, OptionalDouble value) {
-
+  public record Found(Outcome outcome, OptionalDouble value, Optional<Boolean> atLeast) {
     static final Found UNKNOWN = new Found(Outcome.INCONCLUSIVE, OptionalDouble.empty());
 
     public Found {
       requireFinite(value.orElse(0));
     }
 
+    /** With an exact value, or none. */
+    public Found(Outcome outcome, OptionalDouble value) {
+      this(outcome, value, Optional.empty());
+    }
+
+    @JsonIgnore
+    public boolean isLowerBound() {
+      return atLeast.orElse(false);
+    }
+
+    /** The value, with its certainty. */
+    public Figure figure(String unit) {
+      return Certification.figure(value.orElse(Double.NaN), unit, atLeast);
+    }
+
     Found withViolationOf(Found other) {
-      return other.outcome == Outcome.FAIL
-          ? new Found(Outcome.FAIL, DoubleStream.concat(value.stream(), other.value.stream()).max())
-          : this;
+      if (other.outcome != Outcome.FAIL) {
+        return this;
+      }
+      Found greater = other.value.orElse(-1) > value.orElse(-1) ? other : this;
+      return new Found(Outcome.FAIL, greater.value, greater.atLeast);
     }
 
     /** The outcome of {@code verdict}, with the figure that was compared with the bound. */
     public static Found of(Verdict verdict) {
+      Optional<Figure> figure = ComparedFigure.of(verdict);
       return new Found(
           verdict.outcome(),
-          ComparedFigure.of(verdict).stream().mapToDouble(Figure::value).findFirst());
+          figure.stream().mapToDouble(Figure::value).findFirst(),
+          figure.filter(Figure::isLowerBound).map(_ -> true));
     }
+  }
+
+  private static Figure figure(double value, String unit, Optional<Boolean> isLowerBound) {
+    var exact = new Figure("", value, unit);
+    return isLowerBound.orElse(false) ? exact.asLowerBound() : exact;
   }
 
   /**

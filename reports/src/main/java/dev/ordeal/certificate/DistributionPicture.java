@@ -7,7 +7,6 @@ import dev.ordeal.pages.Html;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /**
@@ -30,7 +29,8 @@ final class DistributionPicture {
   private final double end;
 
   /**
-   * @param trials all trials of the objective's scenario; inconclusive ones are not in the picture
+   * @param trials all trials of the objective's scenario; those without a measurement are not in
+   *     the picture
    */
   DistributionPicture(Objective objective, Distribution distribution, List<TrialRecord> trials) {
     this.objective = objective;
@@ -39,11 +39,6 @@ final class DistributionPicture {
     Arrays.sort(values);
     double greatest = Math.max(distribution.greatest(), distribution.bound());
     this.end = greatest > 0 ? greatest * 1.08 : 1;
-  }
-
-  /** The number of trials in the picture. */
-  int trials() {
-    return values.length;
   }
 
   String svg() {
@@ -86,8 +81,7 @@ final class DistributionPicture {
     return "Share of trials by %s: the greatest is %s, promised was %s"
         .formatted(
             objective.promise().name(),
-            CertificateText.value(
-                OptionalDouble.of(distribution.greatest()), objective.promise().unit()),
+            distribution.maximum(objective.promise().unit()).text(),
             objective.promise().bound());
   }
 

@@ -21,32 +21,57 @@ import java.util.stream.IntStream;
  * @param pairs the number of pairs of successive values
  * @param correlation empty if there are too few pairs, or the values do not vary
  */
-public record Independence(String subject, int pairs, OptionalDouble correlation) {
+public record Independence(String subject, int pairs, OptionalDouble correlation, Level level) {
   /** With fewer pairs the normal distribution is a poor approximation. */
   private static final int MIN_PAIRS = 10;
 
-  /** The 95 % quantile of the standard normal distribution. */
-  private static final double NORMAL_95 = 1.645;
+  /** The share of independent series that the test rejects. */
+  public enum Level {
+    /** Before version 4 of the certificate, where a rejection was only a warning. */
+    WARNING("5 %", 1.645, "the confidence may be lower than stated"),
+    /** A rejection costs a whole certification, so chance must rarely cause one. */
+    DECISIVE(
+        "0.1 %",
+        3.090,
+        "they cannot show the promise; certify again on an idle machine, without --same-cluster");
+
+    private final String share;
+    private final double normalQuantile;
+    private final String consequence;
+
+    Level(String share, double normalQuantile, String consequence) {
+      this.share = share;
+      this.normalQuantile = normalQuantile;
+      this.consequence = consequence;
+    }
+  }
 
   /** A test for each objective that has a distribution. */
   public static List<Independence> of(Certification certification) {
     return certification.objectives().stream()
         .filter(objective -> objective.distribution().isPresent())
-        .map(objective -> of(objective.promise(), certification.trials()))
+        .map(objective -> of(objective.promise(), certification))
         .toList();
   }
 
-  static Independence of(Promise promise, List<TrialRecord> trials) {
-    return of(promise.name() + " in " + promise.scenario(), promise.valuesIn(trials));
+  static Independence of(Promise promise, Certification certification) {
+    return of(
+        promise,
+        certification.trials(),
+        certification.hasCertainty() ? Level.DECISIVE : Level.WARNING);
+  }
+
+  public static Independence of(Promise promise, List<TrialRecord> trials, Level level) {
+    return of(promise.name() + " in " + promise.scenario(), promise.valuesIn(trials), level);
   }
 
   /**
    * @param values in the order of their trials
    */
-  static Independence of(String subject, double[] values) {
+  static Independence of(String subject, double[] values, Level level) {
     int pairs = Math.max(0, values.length - 1);
     if (pairs < MIN_PAIRS) {
-      return new Independence(subject, pairs, OptionalDouble.empty());
+      return new Independence(subject, pairs, OptionalDouble.empty(), level);
     }
     double[] earlier = centeredRanks(Arrays.copyOfRange(values, 0, pairs));
     double[] later = centeredRanks(Arrays.copyOfRange(values, 1, pairs + 1));
@@ -54,7 +79,8 @@ public record Independence(String subject, int pairs, OptionalDouble correlation
     return new Independence(
         subject,
         pairs,
-        scale == 0 ? OptionalDouble.empty() : OptionalDouble.of(product(earlier, later) / scale));
+        scale == 0 ? OptionalDouble.empty() : OptionalDouble.of(product(earlier, later) / scale),
+        level);
   }
 
   /** Equal values share the mean of their ranks. */
@@ -74,9 +100,9 @@ public record Independence(String subject, int pairs, OptionalDouble correlation
     return IntStream.range(0, one.length).mapToDouble(i -> one[i] * other[i]).sum();
   }
 
-  /** The correlation that independent trials exceed in 5 % of certifications. */
+  /** The correlation that independent trials exceed only as often as the level says. */
   private double limit() {
-    return NORMAL_95 / Math.sqrt(pairs - 1);
+    return level.normalQuantile / Math.sqrt(pairs - 1);
   }
 
   /** Whether successive trials are more alike than chance explains. */
@@ -95,12 +121,13 @@ public record Independence(String subject, int pairs, OptionalDouble correlation
     }
     return String.format(
         Locale.ROOT,
-        "%s for %s: successive trials have a rank correlation of %.2f (upper limit at the 5 %%"
-            + " level: %.2f)%s",
+        "%s for %s: successive trials have a rank correlation of %.2f (upper limit at the %s level:"
+            + " %.2f)%s",
         isRejected() ? "rejected" : "not rejected",
         subject,
         correlation.getAsDouble(),
+        level.share,
         limit(),
-        isRejected() ? ", so the confidence may be lower than stated" : "");
+        isRejected() ? ", so " + level.consequence : "");
   }
 }

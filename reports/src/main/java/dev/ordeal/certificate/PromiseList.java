@@ -7,7 +7,6 @@ import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.pages.Html;
 import dev.ordeal.promises.Promises;
 import java.util.Locale;
-import java.util.OptionalDouble;
 
 /** Lists the promises, each with its result. */
 final class PromiseList {
@@ -60,13 +59,10 @@ final class PromiseList {
             objective.missesAllowed(),
             objective
                 .distribution()
-                .map(found -> " Maximum: %s.".formatted(greatest(objective, found.greatest())))
+                .map(found ->
+                    " Maximum: %s.".formatted(found.maximum(objective.promise().unit()).text()))
                 .orElse(""),
             meaning(objective.promise()));
-  }
-
-  private static String greatest(Objective objective, double value) {
-    return CertificateText.value(OptionalDouble.of(value), objective.promise().unit());
   }
 
   private static String counts(InEveryTrial promise) {

@@ -54,10 +54,30 @@ public record RunSafety(
     return of(safety, storyHeld, promised, true);
   }
 
-  /** Trials of older releases have a verdict only if their objective asked for it. */
+  /** The facts of a trial that this release recorded. */
   public static RunSafety ofTrial(TrialRecord trial, List<String> promised) {
+    return ofRecord(
+        trial, promised, trial.safety().flatMap(Safety::details).isPresent() || trial.storyHeld());
+  }
+
+  /**
+   * Before version 4, a certificate stated no absence of harm for a trial that failed its steps.
+   */
+  static RunSafety ofTrial(TrialRecord trial, Certification certification) {
+    List<String> promised =
+        certification.promises().stream()
+            .filter(promise -> promise.scenario().equals(trial.scenario()))
+            .map(Certification.Promise::name)
+            .toList();
+    return certification.hasCertainty()
+        ? ofTrial(trial, promised)
+        : ofRecord(trial, promised, trial.storyHeld());
+  }
+
+  /** Trials of older releases have a verdict only if their objective asked for it. */
+  private static RunSafety ofRecord(TrialRecord trial, List<String> promised, boolean storyHeld) {
     if (trial.safety().isPresent()) {
-      return ofTrial(trial.safety().get(), trial.storyHeld(), promised);
+      return ofTrial(trial.safety().get(), storyHeld, promised);
     }
     Found lost = trial.promises().get(Safety.LOST_WRITES);
     Found leaders = trial.promises().get(Safety.LEADERS);
@@ -65,10 +85,10 @@ public record RunSafety(
         ObservedFact.NOT_RECORDED,
         lost == null
             ? ObservedFact.NOT_RECORDED
-            : withoutDetails(lost, lost.value().orElse(0) > 0, trial.storyHeld()),
+            : withoutDetails(lost, lost.value().orElse(0) > 0, storyHeld),
         leaders == null
             ? ObservedFact.NOT_RECORDED
-            : withoutDetails(leaders, isSplit(leaders), trial.storyHeld()),
+            : withoutDetails(leaders, isSplit(leaders), storyHeld),
         Safety.UNKNOWN,
         promised,
         true);

@@ -2,7 +2,6 @@ package dev.ordeal.certificate;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.pages.Html;
@@ -38,7 +37,23 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
    * @param trials those of {@code certification}, which may have been evaluated since
    */
   public static List<SafetyFinding> of(Certification certification, List<TrialRecord> trials) {
-    return ofTrials(trials, certification.promises().stream().map(Promise::name).toList());
+    return certification.hasCertainty()
+        ? withNumbers(certification, trials)
+        : SafetyText.ofRuns(runs(certification, trials));
+  }
+
+  /**
+   * The same with the number of lost writes in a headline, which signed pages lack before version
+   * 4.
+   */
+  public static List<SafetyFinding> withNumbers(
+      Certification certification, List<TrialRecord> trials) {
+    List<RunSafety> runs = runs(certification, trials);
+    return SafetyText.ofRuns(runs).stream().map(each -> SafetyText.counted(each, runs)).toList();
+  }
+
+  private static List<RunSafety> runs(Certification certification, List<TrialRecord> trials) {
+    return trials.stream().map(trial -> RunSafety.ofTrial(trial, certification)).toList();
   }
 
   /**

@@ -4,11 +4,9 @@ import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
@@ -84,14 +82,14 @@ public final class SigningKey {
         folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(FOLDER_MODE)));
     String text = Pem.PRIVATE_KEY.text(pair.getPrivate().getEncoded()) + made.publicKey.pem();
     // The permissions are set at creation: nobody can open the file before.
-    try (var out =
-        Files.newByteChannel(
-            file,
-            EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-            PosixFilePermissions.asFileAttribute(OWNER))) {
-      out.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+    Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER));
+    try {
+      Files.writeString(file, text);
+      AtomicFile.save(publicFile(file), made.publicKey.pem());
+    } catch (IOException incomplete) {
+      Files.delete(file);
+      throw incomplete;
     }
-    AtomicFile.save(publicFile(file), made.publicKey.pem());
     return made;
   }
 

@@ -103,6 +103,22 @@ public final class TestedSetup {
     });
   }
 
+  /** The value at {@code path} in the file of a scenario, on one line. */
+  public Optional<String> ofScenario(String scenario, String path) {
+    return scenarios()
+        .filter(file -> name(file).equals(scenario))
+        .findFirst()
+        .flatMap(file -> at(file, path))
+        .map(TestedSetup::flow);
+  }
+
+  /** Whether commits waited for a standby. */
+  public boolean isSynchronous() {
+    return environments().stream()
+        .anyMatch(
+            plan -> !plan.at("/replication/mode").asString("ASYNCHRONOUS").equals("ASYNCHRONOUS"));
+  }
+
   private String byScenario(Function<TestedFile, String> text) {
     List<String> texts = scenarios().map(text).distinct().toList();
     return texts.size() <= 1
@@ -236,14 +252,32 @@ public final class TestedSetup {
         .collect(Collectors.joining("; "));
   }
 
-  /** What the signer declared about earlier certifications of the same objective. */
+  /**
+   * The earlier certifications of the same objective that were recorded, or that the signer
+   * declared.
+   */
   public String attempts() {
-    return certification
-        .plan()
-        .flatMap(Plan::earlierAttempts)
+    List<EarlierAttempt> recorded =
+        certification.plan().flatMap(Plan::recordedAttempts).orElse(List.of());
+    Optional<List<String>> declared = certification.plan().flatMap(Plan::earlierAttempts);
+    if (!recorded.isEmpty()) {
+      return "this is attempt %s with this key; before it: %s%s"
+          .formatted(
+              recorded.size() + 1,
+              recorded.stream().map(EarlierAttempt::text).collect(Collectors.joining("; ")),
+              declared
+                  .filter(texts -> !texts.isEmpty())
+                  .map(texts -> ". The signer declared: " + String.join("; ", texts))
+                  .orElse(""));
+    }
+    String none =
+        certification.plan().flatMap(Plan::recordedAttempts).isPresent()
+            ? "the first with this key; "
+            : "";
+    return declared
         .map(earlier ->
             earlier.isEmpty()
-                ? "the signer declared no earlier attempt"
+                ? none + "the signer declared no earlier attempt"
                 : "this is attempt %s; before it: %s"
                     .formatted(earlier.size() + 1, String.join("; ", earlier)))
         .orElse(NOT_RECORDED);

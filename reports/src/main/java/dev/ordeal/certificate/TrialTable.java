@@ -17,7 +17,7 @@ final class TrialTable {
    * @param promises the columns
    * @param trials in the order in which they ran
    */
-  static String of(List<Promise> promises, List<TrialRecord> trials) {
+  static String of(Certification certification, List<Promise> promises, List<TrialRecord> trials) {
     var table = new StringBuilder("<div class=\"wide\"><table class=\"trials\">\n<thead><tr>");
     table.append(Html.element("th", "trial")).append(Html.element("th", "seed"));
     table.append(Html.element("th", "offset, s"));
@@ -36,7 +36,8 @@ final class TrialTable {
     table.append(Html.element("th", "lost writes")).append(Html.element("th", "split brain"));
     table.append(Html.element("th", "outcome")).append("</tr></thead>\n<tbody>\n");
     for (int i = 0; i < trials.size(); i++) {
-      row(i + 1, promises, trials.get(i), hasOutages, table);
+      TrialRecord trial = trials.get(i);
+      row(i + 1, promises, trial, RunSafety.ofTrial(trial, certification), hasOutages, table);
     }
     return table.append("</tbody></table></div>\n").toString();
   }
@@ -45,6 +46,7 @@ final class TrialTable {
       int number,
       List<Promise> promises,
       TrialRecord trial,
+      RunSafety safety,
       boolean hasOutages,
       StringBuilder table) {
     table.append("<tr>").append(Html.element("td", Integer.toString(number)));
@@ -54,7 +56,7 @@ final class TrialTable {
       Found found = trial.promises().get(promise.name());
       table.append(found == null ? "<td>–</td>" : cell(found, promise.unit()));
     }
-    RunSafety safety = RunSafety.ofTrial(trial, List.of());
+
     if (hasOutages) {
       table.append(marked("td", safety.outage().outcome(), SafetyText.length(safety.outage())));
     }
@@ -83,7 +85,7 @@ final class TrialTable {
 
   /** The figure, and the outcome unless the promise held. */
   private static String cell(Found found, String unit) {
-    String figure = number(found.value(), unit);
+    String figure = (found.isLowerBound() ? "at least " : "") + number(found.value(), unit);
     return found.outcome() == Outcome.PASS
         ? Html.element("td", found.value().isPresent() ? figure : "held")
         : marked("td", found.outcome(), figure + " " + found.outcome().text());

@@ -8,4 +8,11 @@ kind, data = envelope["payloadType"].encode(), base64.b64decode(envelope["payloa
 signed = b"DSSEv1 %d %s %d %s" % (len(kind), kind, len(data), data)
 signature = base64.b64decode(envelope["signatures"][0]["sig"])
 load_pem_public_key(open(sys.argv[2], "rb").read()).verify(signature, signed)
-print(json.dumps(json.loads(data)["predicate"], indent=1))
+predicate = json.loads(data)["predicate"]
+print("Signed result:", predicate["result"])
+for group in "failedTests", "warnedTests", "passedTests":
+    for line in predicate.get(group, []):
+        print(" ", group[:-5] + ":", ascii(line)[1:-1])
+if inside:
+    print("The text of the page was not checked; rely on these lines.")
+sys.exit(predicate["result"] != "PASSED")

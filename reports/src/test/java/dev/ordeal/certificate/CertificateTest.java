@@ -352,9 +352,9 @@ class CertificateTest {
   @Test
   void a_newer_certificate_is_refused() throws Exception {
     Envelope good = Envelope.read(SignedCertificate.of(Certifications.of(3), key).data(), "data");
-    String newer = new String(good.payloadBytes(), UTF_8).replace("{\"schema\":3", "{\"schema\":4");
+    String newer = new String(good.payloadBytes(), UTF_8).replace("{\"schema\":3", "{\"schema\":5");
     assertThat(changes(Envelope.signed(newer.getBytes(UTF_8), key).json()).getFirst())
-        .contains("has format version 4, but this release reads only up to 3");
+        .contains("has format version 5, but this release reads only up to 4");
   }
 
   @Test

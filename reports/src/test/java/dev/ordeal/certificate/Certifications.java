@@ -105,7 +105,7 @@ final class Certifications {
     Arrays.sort(values);
     int blind = count > 40 ? 1 : 0;
     return new Certification(
-        Certification.SCHEMA,
+        3,
         name,
         Instant.parse("2026-12-22T08:00:00Z"),
         Instant.parse("2026-12-22T09:04:30Z"),

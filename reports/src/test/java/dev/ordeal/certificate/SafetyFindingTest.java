@@ -23,7 +23,7 @@ class SafetyFindingTest {
 
   private static TrialRecord trial(String promise, Found found, String words) {
     return new TrialRecord(
-        "crash",
+        "primary-loses-power",
         1,
         0,
         Outcome.PASS,

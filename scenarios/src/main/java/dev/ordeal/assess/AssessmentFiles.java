@@ -30,9 +30,11 @@ public final class AssessmentFiles {
   public static void write(Assessment assessment, List<String> comparison, Path folder)
       throws IOException {
     var text = new AssessmentText(assessment, comparison);
-    AtomicFile.save(folder.resolve(Assessment.FILE), assessment.json() + "\n");
+
     AtomicFile.save(folder.resolve(PAGE), new AssessmentPage(text).html());
     AtomicFile.save(folder.resolve(MARKDOWN), AssessmentMarkdown.of(text));
+    // Last, since a later call continues unless this file says that all is done.
+    AtomicFile.save(folder.resolve(Assessment.FILE), assessment.json() + "\n");
   }
 
   static void writeNextSteps(Assessment assessment, Subject subject, Path folder)

@@ -291,10 +291,10 @@ public final class Assessor {
   private Assessment save(boolean finished) {
     Assessment now = state(finished);
     try {
-      AssessmentFiles.write(now, List.of(), folder);
       if (finished) {
         AssessmentFiles.writeNextSteps(now, subject, folder);
       }
+      AssessmentFiles.write(now, List.of(), folder);
     } catch (IOException e) {
       throw new UncheckedIOException("could not write to " + folder, e);
     }

@@ -3,11 +3,9 @@ package dev.ordeal.certify;
 import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Certification.Distribution;
-import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.KeptEvidence;
 import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Promise;
-import dev.ordeal.certificate.Certification.Quantile;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.certificate.SafetyFinding;
@@ -86,7 +84,7 @@ public final class CertificationPage {
 
   /** Judges by the certification's promises, not by the scenario's own in the run folder. */
   private void writePagesOfRuns() {
-    Scenario scenario = ObjectiveChecks.of(content.plan(), folder);
+
     boolean quorum = new TestedSetup(certification).hasQuorum();
     for (TrialRecord trial : certification.trials()) {
       Optional<RunFolder> run = kept(trial);
@@ -94,6 +92,7 @@ public final class CertificationPage {
       // The pages of older releases do not state lost writes and split brain.
       if (run.isPresent()
           && (!Files.exists(page(run.get())) || !SafetyFinding.violations(safety).isEmpty())) {
+        Scenario scenario = ObjectiveChecks.of(content.plan(), trial.scenario(), folder);
         read(run.get())
             .ifPresent(evidence ->
                 StoredPage.write(
@@ -195,7 +194,7 @@ public final class CertificationPage {
 
   /** A distribution for each promise that has one, scenarios side by side. */
   private List<TrialGroup> groups() {
-    return content.plan().promises().stream()
+    return content.plan().promisesOfObjective().stream()
         .flatMap(promise ->
             certification.objectives().stream()
                 .filter(objective -> objective.promise().name().equals(promise.name())))
@@ -225,11 +224,8 @@ public final class CertificationPage {
     Stream<String> median =
         distribution.quantiles().stream()
             .filter(quantile -> quantile.share() == 0.5)
-            .map(Quantile::value)
-            .map(value -> "median " + new Figure("", value, unit).text() + ", ");
-    return median.findFirst().orElse("")
-        + "maximum "
-        + new Figure("", distribution.greatest(), unit).text();
+            .map(quantile -> "median " + quantile.figure(unit).text() + ", ");
+    return median.findFirst().orElse("") + "maximum " + distribution.maximum(unit).text();
   }
 
   private ShownTrial shown(StoredTrial stored, Promise promise) {
@@ -254,9 +250,10 @@ public final class CertificationPage {
       return stored.figures().getOrDefault(promise.name(), List.of());
     }
     return Stream.ofNullable(stored.trial().promises().get(promise.name()))
-        .map(Found::value)
-        .flatMap(value -> value.stream().boxed())
-        .map(value -> new Figure(promise.name(), value, promise.unit()))
+        .map(found -> found.figure(promise.unit()))
+        .filter(Figure::hasValue)
+        .map(
+            figure -> new Figure(promise.name(), figure.value(), figure.unit(), figure.certainty()))
         .toList();
   }
 

@@ -7,6 +7,7 @@ import dev.ordeal.trials.OrdealVersion;
 import dev.ordeal.trials.TrialSet;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -68,16 +69,16 @@ public record CertificationPlan(
       boolean isSameCluster,
       List<String> earlierAttempts,
       Instant started) {
-    List<PlannedPromise> promises =
-        objective.promises().stream()
-            .map(promise ->
-                new PlannedPromise(
-                    promise.name(),
-                    promise.terms(),
-                    promise.bound(),
-                    promise.share(),
-                    objective.plan(promise)))
-            .toList();
+    List<PlannedPromise> promises = new ArrayList<>();
+    objective
+        .promises()
+        .forEach(promise -> promises.add(planned(objective, promise, Optional.empty())));
+    for (Objective.ScenarioFile scenario : objective.scenarios()) {
+      scenario
+          .safety()
+          .forEach(
+              promise -> promises.add(planned(objective, promise, Optional.of(scenario.name()))));
+    }
     return new CertificationPlan(
         OrdealVersion.text(),
         objective.title(),
@@ -95,6 +96,29 @@ public record CertificationPlan(
         shard,
         isSameCluster ? Optional.of(true) : Optional.empty(),
         Optional.of(earlierAttempts));
+  }
+
+  private static PlannedPromise planned(
+      Objective objective, Objective.Promised promise, Optional<String> scenario) {
+    return new PlannedPromise(
+        promise.name(),
+        promise.terms(),
+        promise.bound(),
+        promise.share(),
+        objective.plan(promise),
+        scenario);
+  }
+
+  /** The promises of the objective, and the safety promises of this scenario. */
+  public List<PlannedPromise> promisesOf(String scenario) {
+    return promises.stream()
+        .filter(promise -> promise.scenario().stream().allMatch(scenario::equals))
+        .toList();
+  }
+
+  /** Without the safety promises of the scenarios. */
+  List<PlannedPromise> promisesOfObjective() {
+    return promises.stream().filter(promise -> promise.scenario().isEmpty()).toList();
   }
 
   /** That many misses would refute every promise, so the inconclusive trials decide the result. */
@@ -187,6 +211,11 @@ public record CertificationPlan(
     if (!earlierAttempts.orElse(List.of()).equals(other.earlierAttempts.orElse(List.of()))) {
       return Optional.of("it was started with a different --earlier-attempt");
     }
+    if (ordeal.equals(other.ordeal)
+        && summary().equals(other.summary())
+        && !promises.equals(other.promises)) {
+      return Optional.of("it was started with other safety promises");
+    }
     String now = summary();
     String before = other.summary();
     return now.equals(before)
@@ -222,13 +251,13 @@ public record CertificationPlan(
             world,
             hasSameCluster() ? " with the same cluster" : "",
             firstSeed,
-            promises.stream()
+            promisesOfObjective().stream()
                 .map(promise -> promise.name() + " " + promise.terms())
                 .collect(Collectors.joining(", ")));
   }
 
   /** The names of the promises. */
   public List<String> promiseNames() {
-    return promises.stream().map(PlannedPromise::name).toList();
+    return promises.stream().map(PlannedPromise::name).distinct().toList();
   }
 }

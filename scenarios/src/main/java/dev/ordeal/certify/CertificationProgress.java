@@ -22,8 +22,8 @@ public final class CertificationProgress {
   void add(StoredTrial trial) {
     String scenario = trial.trial().scenario();
     recorded.add(key(scenario, trial.trial().seed()));
-    for (PlannedPromise promise : plan.promises()) {
-      TrialCount count = count(scenario, promise).with(trial.outcomeOf(promise.name()));
+    for (PlannedPromise promise : plan.promisesOf(scenario)) {
+      TrialCount count = count(scenario, promise).with(trial.outcomeOf(promise));
       counts.put(key(scenario, promise.name()), count);
     }
   }
@@ -52,7 +52,8 @@ public final class CertificationProgress {
   /** The worst result of all promises in all scenarios. */
   public Result result() {
     return plan.scenarios().stream()
-        .flatMap(scenario -> plan.promises().stream().map(promise -> result(scenario, promise)))
+        .flatMap(scenario ->
+            plan.promisesOf(scenario).stream().map(promise -> result(scenario, promise)))
         .max(Result::compareTo)
         .orElseThrow();
   }
@@ -64,10 +65,10 @@ public final class CertificationProgress {
    */
   public boolean hasEnded(String scenario) {
     List<Optional<Result>> results =
-        plan.promises().stream().map(promise -> decided(scenario, promise)).toList();
+        plan.promisesOf(scenario).stream().map(promise -> decided(scenario, promise)).toList();
     boolean isRefuted = results.contains(Optional.of(Result.REFUTED));
     boolean isDecided =
-        plan.promises().stream()
+        plan.promisesOf(scenario).stream()
             .allMatch(promise ->
                 decided(scenario, promise).isPresent() || (isRefuted && promise.share().isEmpty()));
     return isDecided || hasTooManyInconclusive(scenario);
@@ -75,7 +76,7 @@ public final class CertificationProgress {
 
   /** Whether a scenario ended because too many trials were inconclusive. */
   public boolean hasTooManyInconclusive(String scenario) {
-    return plan.promises().stream()
+    return plan.promisesOf(scenario).stream()
         .anyMatch(promise -> count(scenario, promise).inconclusive() >= plan.inconclusiveLimit());
   }
 

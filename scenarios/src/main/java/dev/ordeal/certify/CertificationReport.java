@@ -8,6 +8,7 @@ import dev.ordeal.certificate.Certification.Plan;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.Tested;
 import dev.ordeal.certificate.ComparedFigure;
+import dev.ordeal.certificate.EarlierAttempt;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -41,11 +42,21 @@ public final class CertificationReport {
    * The content of the certificate.
    *
    * @param folder that of the certification, where the certificate will be
+   * @param attempts the earlier ones; empty if there is no record of them
    * @throws dev.ordeal.evidence.UnreadableEvidence when plan or trials contradict themselves
    */
   public static Certification of(
+      CertificationState.Content content,
+      Path folder,
+      Optional<InstrumentError> instrument,
+      Optional<List<EarlierAttempt>> attempts) {
+    return new CertificationReport(content).certification(folder, instrument, attempts);
+  }
+
+  /** The same for results that are not signed. */
+  public static Certification of(
       CertificationState.Content content, Path folder, Optional<InstrumentError> instrument) {
-    return new CertificationReport(content).certification(folder, instrument);
+    return of(content, folder, instrument, Optional.empty());
   }
 
   /**
@@ -63,11 +74,13 @@ public final class CertificationReport {
         new CertificationState.Content(plan, trials),
         (scenario, promise) ->
             units.computeIfAbsent(List.of(scenario, promise.name()), _ -> unit(scenario, promise)),
+        true,
         folder.resolve(CertificationState.PLAN),
         line -> folder.resolve(CertificationState.TRIALS) + ":" + line + ":1");
   }
 
-  private Certification certification(Path folder, Optional<InstrumentError> instrument) {
+  private Certification certification(
+      Path folder, Optional<InstrumentError> instrument, Optional<List<EarlierAttempt>> attempts) {
     Derivation derived = derive(folder);
     Instant ended =
         trials.stream()
@@ -93,8 +106,8 @@ public final class CertificationReport {
             TestedFiles.from(folder, plan.files())),
         together(machines, TestMachine::machine),
         instrument,
-        notShown(machines),
-        Optional.of(new Plan(plan.firstSeed(), plan.earlierAttempts())));
+        notShown(derived, machines),
+        Optional.of(new Plan(plan.firstSeed(), plan.earlierAttempts(), attempts)));
   }
 
   /** The values of all machines; several for the same key are joined. */
@@ -130,18 +143,29 @@ public final class CertificationReport {
         .orElse("1");
   }
 
-  private List<String> notShown(List<TestMachine> machines) {
+  private List<String> notShown(Derivation derived, List<TestMachine> machines) {
     boolean hasBlockStorage =
         !machines.isEmpty()
             && machines.stream()
                 .allMatch(each -> each.versions().containsKey(CoverageNotes.STORAGE));
     List<String> sentences = new ArrayList<>();
     for (String scenario : plan.scenarios()) {
-      for (PlannedPromise promise : plan.promises()) {
-        if (progress.result(scenario, promise) == Result.NOT_SHOWN) {
+      for (PlannedPromise promise : plan.promisesOf(scenario)) {
+        boolean isDependent =
+            progress.result(scenario, promise) == Result.SHOWN
+                && derived.objectives().stream()
+                    .anyMatch(each ->
+                        each.result() == Result.NOT_SHOWN
+                            && each.promise().scenario().equals(scenario)
+                            && each.promise().name().equals(promise.name()));
+        if (isDependent || progress.result(scenario, promise) == Result.NOT_SHOWN) {
           sentences.add(
               "%s %s in %s: %s."
-                  .formatted(promise.name(), promise.bound(), scenario, reason(scenario, promise)));
+                  .formatted(
+                      promise.name(),
+                      promise.bound(),
+                      scenario,
+                      isDependent ? "the trials were not independent" : reason(scenario, promise)));
         }
       }
     }

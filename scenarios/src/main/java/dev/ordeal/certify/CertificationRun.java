@@ -3,16 +3,14 @@ package dev.ordeal.certify;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.trials.FinishedTrial;
+import dev.ordeal.trials.Folders;
+import dev.ordeal.trials.FullDisk;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,11 +82,20 @@ public final class CertificationRun {
     Instant started = world.wallClock();
     Moment begin = world.monotonic();
     Optional<FinishedTrial> earlier = run.result();
-    FinishedTrial finished = earlier.isPresent() ? earlier.get() : runner.run(set, seed);
+    FinishedTrial finished = earlier.isPresent() ? earlier.get() : attempt(run, runner);
     if (finished.judgement().isEmpty() && !run.wasCutOff() && !isAbandoned()) {
       finished = retry(run, finished.failure(), runner);
     }
     return record(run, finished, started, world.monotonic().since(begin));
+  }
+
+  private static FinishedTrial attempt(UnrecordedTrial run, TrialRunner runner) {
+    try {
+      return runner.run(run.set(), run.seed());
+    } catch (FullDisk full) {
+      run.withdraw();
+      throw full;
+    }
   }
 
   private FinishedTrial retry(UnrecordedTrial run, String failure, TrialRunner runner) {
@@ -98,10 +105,10 @@ public final class CertificationRun {
     }
     if (state.trials().isEmpty()) {
       // No trial is recorded yet: the cause is probably the setup, such as a missing engine.
-      remove(run.aside());
+      Folders.remove(run.aside());
       throw new IllegalStateException("could not run the first trial: " + failure);
     }
-    FinishedTrial again = runner.run(run.set(), run.seed());
+    FinishedTrial again = attempt(run, runner);
     if (again.judgement().isEmpty() && !isAbandoned()) {
       // The next ones would probably fail too, and each would count as inconclusive.
       throw new IllegalStateException(
@@ -152,7 +159,7 @@ public final class CertificationRun {
       List<String> others = trial.machine().get().otherVersionsThan(lastMachine.get());
       if (!others.isEmpty()) {
         // The trial does not count; the certification can be resumed with the earlier versions.
-        remove(run);
+        Folders.remove(run);
         throw new UnreadableEvidence(
             "%s:1:1: this trial ran with %s as in earlier trials; restore the earlier versions, or use another --folder"
                 .formatted(run, String.join(", ", others)));
@@ -163,20 +170,7 @@ public final class CertificationRun {
   private static void removeUnlessKept(StoredTrial trial, Path run) {
     boolean isKept = trial.trial().kept().isPresent() || trial.trial().outcome() != Outcome.PASS;
     if (!isKept) {
-      remove(run);
-    }
-  }
-
-  private static void remove(Path run) {
-    if (!Files.exists(run)) {
-      return;
-    }
-    try (var files = Files.walk(run)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException error) {
-      throw new UncheckedIOException("could not remove " + run, error);
+      Folders.remove(run);
     }
   }
 }

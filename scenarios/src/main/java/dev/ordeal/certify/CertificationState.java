@@ -4,13 +4,13 @@ import dev.ordeal.certificate.Certification.InstrumentError;
 import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.trials.FolderLock;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,18 +30,15 @@ import tools.jackson.databind.node.ObjectNode;
  * not.
  */
 public final class CertificationState implements AutoCloseable {
-  /** The version of the files; a reader refuses newer ones. */
-  private static final int SCHEMA = 1;
+  /**
+   * The version of the files; a reader refuses newer ones. Only a plan with safety promises of its
+   * scenarios has version 2.
+   */
+  private static final int SCHEMA = 2;
 
   static final String PLAN = RepeatCommand.CERTIFICATION;
   static final String TRIALS = "trials.jsonl";
   private static final String INSTRUMENT = "instrument.json";
-
-  /**
-   * A file that nothing else opens: a process loses its POSIX lock on a file as soon as it closes
-   * any descriptor of that file.
-   */
-  private static final String LOCK = "certification.lock";
 
   /** The version of a file is not a component of its record. */
   private static final JsonMapper READER =
@@ -51,14 +48,14 @@ public final class CertificationState implements AutoCloseable {
   private final CertificationPlan plan;
   private final List<StoredTrial> trials;
   private final FileChannel lines;
-  private final FileChannel lock;
+  private final FolderLock lock;
 
   private CertificationState(
       Path folder,
       CertificationPlan plan,
       List<StoredTrial> trials,
       FileChannel lines,
-      FileChannel lock) {
+      FolderLock lock) {
     this.folder = folder;
     this.plan = plan;
     this.trials = new ArrayList<>(trials);
@@ -148,12 +145,8 @@ public final class CertificationState implements AutoCloseable {
 
   private static CertificationState open(Path folder, Optional<CertificationPlan> newPlan) {
     try {
-      Files.createDirectories(folder);
-      var lock =
-          FileChannel.open(
-              folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      var lock = FolderLock.of(folder, "--folder");
       try {
-        acquire(lock, folder);
         if (newPlan.isPresent()) {
           writePlan(folder, newPlan.get());
         }
@@ -166,20 +159,6 @@ public final class CertificationState implements AutoCloseable {
       }
     } catch (IOException error) {
       throw new UncheckedIOException("could not write in " + folder, error);
-    }
-  }
-
-  private static void acquire(FileChannel lock, Path folder) throws IOException {
-    String message =
-        folder
-            + ":1:1: another process is running trials in this folder; wait for it, or use another"
-            + " --folder";
-    try {
-      if (lock.tryLock() == null) {
-        throw new UnreadableEvidence(message);
-      }
-    } catch (OverlappingFileLockException locked) {
-      throw new UnreadableEvidence(message, locked);
     }
   }
 
@@ -200,7 +179,9 @@ public final class CertificationState implements AutoCloseable {
         AtomicFile.save(folder.resolve(file.path()), file.text());
       }
     }
-    AtomicFile.write(folder.resolve(PLAN), withVersion(plan));
+    AtomicFile.write(
+        folder.resolve(PLAN),
+        withVersion(plan, plan.promisesOfObjective().equals(plan.promises()) ? 1 : SCHEMA));
   }
 
   /** Cuts off a line that a killed process left incomplete. */
@@ -212,8 +193,8 @@ public final class CertificationState implements AutoCloseable {
     return FileChannel.open(file, StandardOpenOption.APPEND);
   }
 
-  private static String withVersion(Object content) {
-    ObjectNode versioned = StoredJson.INDENTED.createObjectNode().put(StoredJson.VERSION, SCHEMA);
+  private static String withVersion(Object content, int version) {
+    ObjectNode versioned = StoredJson.INDENTED.createObjectNode().put(StoredJson.VERSION, version);
     versioned.setAll((ObjectNode) StoredJson.INDENTED.valueToTree(content));
     return StoredJson.INDENTED.writeValueAsString(versioned) + "\n";
   }
@@ -258,7 +239,7 @@ public final class CertificationState implements AutoCloseable {
   /** Keeps the last measured error of the instrument. */
   public static void write(Path folder, InstrumentError error) {
     try {
-      AtomicFile.save(folder.resolve(INSTRUMENT), withVersion(error));
+      AtomicFile.save(folder.resolve(INSTRUMENT), withVersion(error, 1));
     } catch (IOException unwritable) {
       throw new UncheckedIOException("could not write in " + folder, unwritable);
     }

@@ -9,6 +9,7 @@ import dev.ordeal.certificate.SafetyDetails;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
@@ -43,9 +44,10 @@ public record CertifiedEvidence(
   /**
    * Checks and judges the kept runs below {@code folder}.
    *
-   * @param scenario has the promises of the certificate
+   * @param plan has the promises of the certificate
    */
-  public static CertifiedEvidence of(Certification certification, Scenario scenario, Path folder) {
+  public static CertifiedEvidence of(
+      Certification certification, CertificationPlan plan, Path folder) {
     List<String> changes = new ArrayList<>();
     List<String> contradictions = new ArrayList<>();
     List<Path> missing = new ArrayList<>();
@@ -67,7 +69,8 @@ public record CertifiedEvidence(
       if (changed.isEmpty()) {
         // A trial that could not be run has no verdicts, and may have no readable evidence.
         if (!trial.promises().isEmpty()) {
-          contradictions.addAll(contradictions(trial, scenario, run));
+          contradictions.addAll(
+              contradictions(trial, ObjectiveChecks.of(plan, trial.scenario(), folder), run));
         }
         Safety evaluated = KeptRuns.safety(run.path());
         trials.set(i, trial.with(trial.safety().orElse(evaluated).withViolationsOf(evaluated)));
@@ -127,6 +130,13 @@ public record CertifiedEvidence(
     for (Verdict verdict : Judgement.of(scenario, evidence).verdicts()) {
       Found certified = trial.promises().get(verdict.promise());
       Found found = Found.of(verdict);
+      if (verdict.promise().equals(StepsCompleted.PROMISE)
+          && trial.storyHeld()
+          && verdict.outcome() != Outcome.PASS) {
+        contradictions.add(
+            "%s: the certificate counts this trial as complete, but it is %s: %s"
+                .formatted(run.path(), verdict.outcome().text(), verdict.words()));
+      }
       if (certified != null && !agree(certified, found) && !lacksOnlyWait(certified, verdict)) {
         contradictions.add(
             "%s: %s is %s, but the certificate states %s"
@@ -155,7 +165,11 @@ public record CertifiedEvidence(
 
   private static String describe(Found found) {
     String outcome = found.outcome().text();
-    return found.value().isPresent() ? outcome + " with " + found.value().getAsDouble() : outcome;
+    return found.value().isPresent()
+        ? outcome
+            + (found.isLowerBound() ? " with at least " : " with ")
+            + found.value().getAsDouble()
+        : outcome;
   }
 
   /** How much of the evidence is there. */

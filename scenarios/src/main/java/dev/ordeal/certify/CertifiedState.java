@@ -2,16 +2,12 @@ package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Certification.FileKind;
-import dev.ordeal.certificate.Certification.Tested;
 import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.environment.plan.KeptPasswords;
-import dev.ordeal.environment.plan.StoreKind;
-import dev.ordeal.evidence.RunDescription;
+import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.language.ScenarioSecrets;
-import dev.ordeal.trials.OrdealVersion;
-import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
 import java.io.IOException;
@@ -21,14 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Finds files, versions and settings that have changed since certification. */
+/** Finds the files that have changed since certification. */
 public final class CertifiedState {
-  private static final String STORE = "the kind of store";
 
   private CertifiedState() {}
 
@@ -37,19 +29,35 @@ public final class CertifiedState {
    *
    * @param changes a message for each file that is different now
    * @param absent the names of the files that are not there, and so were not compared
+   * @param notComparable what a certificate does not contain, or has from Ordeal itself
    * @param notFound the paths of those files, and of the missing files among the changes
    */
-  public record Comparison(List<String> changes, List<String> absent, List<Path> notFound) {}
+  public record Comparison(
+      List<String> changes, List<String> absent, List<String> notComparable, List<Path> notFound) {}
 
   /** Compares the certified files with those at their places from {@code folder} on. */
   public static Comparison compare(Certification certification, Path folder) {
     List<String> changes = new ArrayList<>();
     List<Path> expected = new ArrayList<>();
     List<Path> missing = new ArrayList<>();
+    List<String> notComparable = new ArrayList<>();
     List<TestedFile> files = certification.tested().files();
     for (TestedFile file : files) {
       Path now = folder.resolve(file.path());
-      if (ProjectHashes.areIn(file)) {
+      if (file.kind() == FileKind.SCENARIO
+          ? file.text().contains(SecretMask.HIDDEN)
+          : KeptPasswords.wereRemovedFrom(file.text())) {
+        notComparable.add(
+            "the %s in %s, which a certificate never contains"
+                .formatted(
+                    file.kind() == FileKind.SCENARIO
+                        ? "application's secrets"
+                        : "passwords or commands",
+                    now.getFileName()));
+      }
+      if (!Files.isRegularFile(now) && TestedFiles.isFromOrdeal(file)) {
+        notComparable.add(file.path() + ", which came from Ordeal; the certificate has its text");
+      } else if (ProjectHashes.areIn(file)) {
         ProjectHashes.changed(file, folder).forEach(each -> changes.add(changed(each)));
         expected.addAll(ProjectHashes.files(file, folder));
       } else if (!TakenOverFiles.areIn(file) && !file.path().endsWith(TestedSetup.CONFIGURATION)) {
@@ -79,6 +87,7 @@ public final class CertifiedState {
     return new Comparison(
         changes,
         absent.stream().map(file -> String.valueOf(file.getFileName())).distinct().toList(),
+        notComparable,
         Stream.concat(absent.stream(), missing.stream()).distinct().toList());
   }
 
@@ -98,46 +107,5 @@ public final class CertifiedState {
     } catch (IOException error) {
       throw new UncheckedIOException("could not read " + now, error);
     }
-  }
-
-  /** The versions and settings in which {@code today} differs from what was certified. */
-  public static List<String> changes(Certification certification, RunDescription recent) {
-    Tested tested = certification.tested();
-    var certified = new TreeMap<String, String>();
-    certified.put("agent", tested.agent().replaceFirst(":.*", ""));
-    certified.put("world", tested.world());
-    tested.agentTimingSeconds().forEach((name, value) -> certified.put(name, value + " s"));
-    certified.putAll(tested.versions());
-    // A certificate without a recorded environment is older than the choice of a store.
-    certified.put(
-        STORE,
-        new TestedSetup(certification)
-            .stores().stream()
-                .map(kind -> kind.orElse(StoreKind.DEFAULT.product()))
-                .reduce((one, other) -> one + " | " + other)
-                .orElse(StoreKind.DEFAULT.product()));
-    var now = new TreeMap<String, String>();
-    now.put("agent", recent.agent());
-    now.put("world", recent.world());
-    recent.agentTiming().forEach((name, value) -> now.put(name, value + " s"));
-    now.putAll(recent.versions());
-    now.put(STORE, StoreChoice.of(recent).kind().product());
-    return certified.entrySet().stream()
-        .filter(entry -> TestMachine.isComparable(entry.getKey(), now))
-        // Ordeal is the test tool, not part of what was certified.
-        .filter(entry -> !entry.getKey().equals(OrdealVersion.NAME))
-        .filter(entry -> !hasAny(entry.getValue(), now.get(entry.getKey())))
-        .map(entry -> difference(entry, now.getOrDefault(entry.getKey(), "none")))
-        .toList();
-  }
-
-  /** Trials on several machines may have had several versions. */
-  private static boolean hasAny(String certified, @Nullable String now) {
-    return now != null && List.of(certified.split(" \\| ", -1)).contains(now);
-  }
-
-  private static String difference(Map.Entry<String, String> certified, String now) {
-    return "%s is now %s, but the certificate states %s"
-        .formatted(certified.getKey(), now, certified.getValue());
   }
 }

@@ -6,10 +6,10 @@ import dev.ordeal.certificate.Certification.InEveryTrial;
 import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.Independence;
 import dev.ordeal.evidence.UnreadableEvidence;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -32,6 +32,8 @@ public record Derivation(
   }
 
   /**
+   * @param testsIndependence whether dependent trials show nothing, as since version 4 of the
+   *     certificate
    * @param planFile the source of the plan, for messages
    * @param placeOfTrial the file, line and column of a trial by its number, counted from 1
    * @throws UnreadableEvidence when plan or trials contradict themselves or each other
@@ -39,6 +41,7 @@ public record Derivation(
   static Derivation of(
       CertificationState.Content content,
       Units units,
+      boolean testsIndependence,
       Path planFile,
       IntFunction<String> placeOfTrial) {
     CertificationPlan plan = content.plan();
@@ -58,7 +61,7 @@ public record Derivation(
     List<Certification.Objective> objectives = new ArrayList<>();
     List<InEveryTrial> inEveryTrial = new ArrayList<>();
     for (String scenario : plan.scenarios()) {
-      for (PlannedPromise planned : plan.promises()) {
+      for (PlannedPromise planned : plan.promisesOf(scenario)) {
         var promise =
             new Promise(
                 scenario,
@@ -70,6 +73,11 @@ public record Derivation(
         Result result = progress.result(scenario, planned);
         if (planned.share().isPresent()) {
           double share = planned.share().get();
+          if (testsIndependence
+              && result == Result.SHOWN
+              && Independence.of(promise, trials, Independence.Level.DECISIVE).isRejected()) {
+            result = Result.NOT_SHOWN;
+          }
           objectives.add(
               new Certification.Objective(
                   promise,
@@ -85,7 +93,12 @@ public record Derivation(
         } else {
           inEveryTrial.add(
               new InEveryTrial(
-                  promise, count.total(), count.misses(), count.inconclusive(), result));
+                  promise,
+                  count.total(),
+                  count.misses(),
+                  count.inconclusive(),
+                  result,
+                  planned.scenario().map(_ -> true)));
         }
       }
     }
@@ -98,20 +111,28 @@ public record Derivation(
 
   private static Optional<Distribution> distribution(
       Promise promise, double share, double confidence, List<TrialRecord> trials) {
-    double[] values = promise.valuesIn(trials);
-    Arrays.sort(values);
+    List<Certification.Found> measured = promise.measuredIn(trials);
+    double[] least =
+        measured.stream().mapToDouble(found -> found.value().orElseThrow()).sorted().toArray();
+    double[] most =
+        measured.stream()
+            .mapToDouble(found ->
+                found.isLowerBound() ? Double.POSITIVE_INFINITY : found.value().orElseThrow())
+            .sorted()
+            .toArray();
     return FigureBounds.first(promise.terms(), promise.unit())
-        .filter(_ -> values.length > 0)
+        .filter(_ -> least.length > 0)
         .map(bound ->
             new Distribution(
                 bound,
-                values[values.length - 1],
+                least[least.length - 1],
                 DoubleStream.concat(
                         DoubleStream.of(share),
                         DoubleStream.of(0.5, 0.9, 0.95, 0.99)
                             .filter(usual -> Math.abs(usual - share) > 1e-9))
                     .sorted()
-                    .mapToObj(each -> Quantiles.of(values, each, confidence))
-                    .toList()));
+                    .mapToObj(each -> Quantiles.of(least, most, each, confidence))
+                    .toList(),
+                Optional.of(true).filter(_ -> Double.isInfinite(most[most.length - 1]))));
   }
 }

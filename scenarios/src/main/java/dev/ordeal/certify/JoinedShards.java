@@ -2,6 +2,7 @@ package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification.KeptEvidence;
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.trials.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -87,6 +88,14 @@ public record JoinedShards(List<Path> folders, CertificationState.Content conten
   /** Writes the state of the whole certification, with the evidence that was kept. */
   public void write(Path into) {
     try (var state = CertificationState.begin(into, content.plan())) {
+      fill(state);
+    }
+  }
+
+  /** A failure leaves no part of a certification, so that the shards can be merged again. */
+  private void fill(CertificationState state) {
+    Path into = state.folder();
+    try {
       for (StoredTrial trial : content.trials()) {
         Optional<KeptEvidence> kept = trial.trial().kept();
         if (kept.isPresent()) {
@@ -95,11 +104,22 @@ public record JoinedShards(List<Path> folders, CertificationState.Content conten
         }
         state.add(trial);
       }
+      folders.stream()
+          .flatMap(folder -> CertificationState.instrument(folder).stream())
+          .max(Comparator.comparingDouble(error -> Math.abs(error.worstSeconds())))
+          .ifPresent(worst -> CertificationState.write(into, worst));
+    } catch (UncheckedIOException failure) {
+      content.trials().stream()
+          .flatMap(trial -> trial.trial().kept().stream())
+          .flatMap(kept -> Stream.of(kept.path(), kept.path() + UnrecordedTrial.ASIDE))
+          .map(into::resolve)
+          .filter(run -> run.normalize().startsWith(state.evidence().normalize()))
+          .forEach(Folders::remove);
+      Stream.of(CertificationState.TRIALS, CertificationState.PLAN)
+          .map(into::resolve)
+          .forEach(Folders::remove);
+      throw failure;
     }
-    folders.stream()
-        .flatMap(folder -> CertificationState.instrument(folder).stream())
-        .max(Comparator.comparingDouble(error -> Math.abs(error.worstSeconds())))
-        .ifPresent(worst -> CertificationState.write(into, worst));
   }
 
   private void copy(String run, Path into) {

@@ -42,7 +42,7 @@ public final class KeptRuns {
     return last.withViolationsOf(first);
   }
 
-  private static Safety safetyOfAttempt(Path run) {
+  static Safety safetyOfAttempt(Path run) {
     try {
       return Safety.of(new RunFolder(run).read());
     } catch (UnreadableEvidence noEvidence) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param file the objective file; empty if the objective is from the command line
  * @param text the text of that file, or what it would be
  * @param scenarios at least one, all in the same environment; their promises are those of the
- *     objective, in its order
+ *     objective, in its order, and then their own safety promises
  * @param promises in the order of the file
  * @param missesAllowed how many trials may miss the strictest promise
  */
@@ -31,8 +31,12 @@ public record Objective(
     promises = List.copyOf(promises);
   }
 
-  /** A scenario and its file. */
-  public record ScenarioFile(Path path, Scenario scenario) {
+  /**
+   * A scenario and its file.
+   *
+   * @param safety its own promises that stay in force
+   */
+  public record ScenarioFile(Path path, Scenario scenario, List<Promised> safety) {
     /** The file name without extension. */
     public String name() {
       return String.valueOf(path.getFileName()).replaceFirst("\\.ya?ml$", "");

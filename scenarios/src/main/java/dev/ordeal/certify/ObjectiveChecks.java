@@ -30,10 +30,10 @@ public final class ObjectiveChecks {
 
   private ObjectiveChecks() {}
 
-  /** The checks of {@code plan}, in their order; empty if one of them is not valid. */
-  static Optional<List<Check>> read(CertificationPlan plan) {
+  /** The checks of {@code promises}, in their order; empty if one of them is not valid. */
+  static Optional<List<Check>> read(CertificationPlan plan, List<PlannedPromise> promises) {
     String lines =
-        plan.promises().stream()
+        promises.stream()
             .map(promise -> (promise.name() + ": " + promise.terms()).replaceAll("\\s+", " "))
             .collect(Collectors.joining("\n"));
     var problems = new Problems();
@@ -45,14 +45,15 @@ public final class ObjectiveChecks {
   }
 
   /**
-   * A scenario with the promises of {@code plan}, to judge evidence by them.
+   * A scenario with the promises that {@code plan} has for {@code scenario}, to judge evidence by
+   * them.
    *
    * @param source the file with the plan, for the message
    * @throws UnreadableEvidence when one of them is not valid
    */
-  public static Scenario of(CertificationPlan plan, Path source) {
+  public static Scenario of(CertificationPlan plan, String scenario, Path source) {
     List<Check> checks =
-        read(plan)
+        read(plan, plan.promisesOf(scenario))
             .orElseThrow(() ->
                 new UnreadableEvidence(source + ":1:1: the promises in this file are not valid"));
     return ScenarioReader.read(FILE, SCENARIO, EnvironmentLibrary.shipped(), new Problems())

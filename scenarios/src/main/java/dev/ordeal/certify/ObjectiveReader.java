@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads objective files. Their environment and promises are put in place of those of each scenario,
- * so that all rules of the scenario language hold for them too.
+ * except its {@link SafetyPromises}, so that all rules of the scenario language hold for them too.
  */
 public final class ObjectiveReader {
   private static final String SCENARIO = "scenario";
@@ -123,6 +123,7 @@ public final class ObjectiveReader {
     Optional<Values> values = FILE.readPartly(root, problems);
     List<Objective.ScenarioFile> scenarios =
         values.map(found -> scenarios(folder, found, problems)).orElse(List.of());
+    scenarios.forEach(each -> requireSafetyJudged(each, problems));
     if (!scenarios.isEmpty()) {
       values
           .flatMap(found -> found.get(PROMISES))
@@ -170,7 +171,8 @@ public final class ObjectiveReader {
                 .map(chosen -> ScenarioReader.on(chosen, root))
                 .orElse(root))
         .flatMap(root -> FILE.readPartly(root, problems))
-        .flatMap(objective -> scenario(run, file, objective, problems));
+        .flatMap(objective -> scenario(run, file, objective, problems))
+        .map(Objective.ScenarioFile::scenario);
   }
 
   /** Whether {@code chosen} is the run's copy of the environment that the objective changes. */
@@ -191,9 +193,7 @@ public final class ObjectiveReader {
       if (file.isEmpty()) {
         continue;
       }
-      Optional<Objective.ScenarioFile> scenario =
-          scenario(folder, file.get(), values, problems)
-              .map(found -> new Objective.ScenarioFile(file.get(), found));
+      Optional<Objective.ScenarioFile> scenario = scenario(folder, file.get(), values, problems);
       if (scenario.isPresent()
           && read.stream().anyMatch(other -> other.name().equals(scenario.get().name()))) {
         problems.add(
@@ -246,7 +246,7 @@ public final class ObjectiveReader {
     return file;
   }
 
-  private static Optional<Scenario> scenario(
+  private static Optional<Objective.ScenarioFile> scenario(
       Path folder, Path file, Values objective, Problems problems) {
     Optional<String> text = TextFile.read(file, problems);
     Optional<LocatedNode> root =
@@ -268,7 +268,9 @@ public final class ObjectiveReader {
           "cannot certify a scenario whose faults always occur at the same time",
           "remove `offset: none`");
     }
-    return scenario;
+    return scenario.map(found ->
+        new Objective.ScenarioFile(
+            file, found, SafetyPromises.of(found, root.get(), objective.get(PROMISES, List.of()))));
   }
 
   /** The scenario with the environment and the promises of the objective. */
@@ -286,7 +288,7 @@ public final class ObjectiveReader {
             case "promises" ->
                 objective
                     .get(PROMISES)
-                    .map(promises -> promises.stream().map(PromisedShare::entry).toList())
+                    .map(promises -> SafetyPromises.addedTo(promises, entry.value()))
                     .map(terms -> new LocatedNode.Mapping(objective.positionOf(PROMISES), terms));
             default -> Optional.empty();
           };
@@ -307,6 +309,17 @@ public final class ObjectiveReader {
         .forEach(lack ->
             problems.add(
                 lack.position(), lack.message(), "remove this promise, or " + lack.hint()));
+  }
+
+  private static void requireSafetyJudged(Objective.ScenarioFile file, Problems problems) {
+    var leftOut = Applicability.of(file.scenario(), false).leftOut();
+    file.safety().stream()
+        .flatMap(promise -> Stream.ofNullable(leftOut.get(promise.name())))
+        .forEach(lack ->
+            problems.add(
+                lack.position(),
+                lack.message(),
+                "remove this safety promise from the scenario, or " + lack.hint()));
   }
 
   private static List<Objective.Promised> promises(

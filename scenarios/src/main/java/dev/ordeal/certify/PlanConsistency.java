@@ -25,7 +25,10 @@ final class PlanConsistency {
         || plan.promises().stream().allMatch(promise -> promise.share().isEmpty())) {
       return Optional.of("the plan has no valid trials");
     }
-    return ofPromises(plan).or(() -> ofObjective(plan));
+    return plan.scenarios().stream()
+        .flatMap(scenario -> ofPromises(plan, plan.promisesOf(scenario)).stream())
+        .findFirst()
+        .or(() -> ofObjective(plan));
   }
 
   /** The limits of a promise; empty if so many trials cannot show it. */
@@ -44,13 +47,14 @@ final class PlanConsistency {
         : Optional.empty();
   }
 
-  private static Optional<String> ofPromises(CertificationPlan plan) {
-    List<Check> checks = ObjectiveChecks.read(plan).orElse(List.of());
-    if (checks.size() != plan.promises().size()) {
+  private static Optional<String> ofPromises(
+      CertificationPlan plan, List<PlannedPromise> promises) {
+    List<Check> checks = ObjectiveChecks.read(plan, promises).orElse(List.of());
+    if (checks.size() != promises.size()) {
       return Optional.of("the planned promises are not valid");
     }
     for (int i = 0; i < checks.size(); i++) {
-      PlannedPromise promise = plan.promises().get(i);
+      PlannedPromise promise = promises.get(i);
       if (!checks.get(i).bound().equals(promise.bound())) {
         return Optional.of(
             "%s %s does not match the recorded bound %s"
@@ -106,7 +110,7 @@ final class PlanConsistency {
             .sorted()
             .toList();
     List<String> planned =
-        plan.promises().stream()
+        plan.promisesOfObjective().stream()
             .map(each -> each.name() + each.terms() + each.share())
             .sorted()
             .toList();

@@ -8,6 +8,19 @@ import java.util.Optional;
  * @param terms in the scenario language
  * @param bound as text
  * @param share the share of trials in which it is to hold; empty for every trial
+ * @param scenario the scenario whose safety promise it is; empty for a promise of the objective,
+ *     which applies to all
  */
 public record PlannedPromise(
-    String name, String terms, String bound, Optional<Double> share, SamplingPlan plan) {}
+    String name,
+    String terms,
+    String bound,
+    Optional<Double> share,
+    SamplingPlan plan,
+    Optional<String> scenario) {
+  /** A promise of the objective. */
+  public PlannedPromise(
+      String name, String terms, String bound, Optional<Double> share, SamplingPlan plan) {
+    this(name, terms, bound, share, plan, Optional.empty());
+  }
+}

@@ -1,6 +1,7 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification.Quantile;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 
@@ -13,11 +14,12 @@ final class Quantiles {
   private Quantiles() {}
 
   /**
-   * @param sorted at least one value, in ascending order
+   * @param least at least one value, in ascending order
+   * @param most the same with infinity for each that is only a lower bound, in ascending order
    * @param share from 0 to 1: 0.5 for the median
    */
-  static Quantile of(double[] sorted, double share, double confidence) {
-    int count = sorted.length;
+  static Quantile of(double[] least, double[] most, double share, double confidence) {
+    int count = least.length;
     var below = BinomialDistribution.of(count, share);
     double error = 1 - confidence + SamplingPlan.ROUNDING;
     // The quantile lies below value number k (from 1) only if fewer than k values are below it.
@@ -32,8 +34,11 @@ final class Quantiles {
     int middle = Math.max(1, (int) Math.ceil(share * count - 1e-9));
     return new Quantile(
         share,
-        sorted[middle - 1],
-        lower == 0 ? OptionalDouble.empty() : OptionalDouble.of(sorted[lower - 1]),
-        upper > count ? OptionalDouble.empty() : OptionalDouble.of(sorted[upper - 1]));
+        least[middle - 1],
+        lower == 0 ? OptionalDouble.empty() : OptionalDouble.of(least[lower - 1]),
+        upper > count || Double.isInfinite(most[upper - 1])
+            ? OptionalDouble.empty()
+            : OptionalDouble.of(most[upper - 1]),
+        Optional.of(true).filter(_ -> most[middle - 1] > least[middle - 1]));
   }
 }

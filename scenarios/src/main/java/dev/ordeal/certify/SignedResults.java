@@ -56,6 +56,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
                     .map(Promise::unit)
                     .findFirst()
                     .orElse("1"),
+            signed.hasCertainty(),
             file,
             _ -> place);
     difference(signed, derived)
@@ -65,7 +66,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
     return new SignedResults(plan, derived);
   }
 
-  /** All scenarios have the same promises, so those of the first one are used. */
+  /** All scenarios have the promises of the objective, so those of the first one are used. */
   private static CertificationPlan plan(Certification signed) {
     Certification.Objective first = signed.objectives().getFirst();
     String scenario = first.promise().scenario();
@@ -73,10 +74,18 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
         Stream.concat(
                 signed.objectives().stream()
                     .filter(each -> each.promise().scenario().equals(scenario))
-                    .map(each -> planned(each.promise(), Optional.of(each.share()), first)),
+                    .map(each ->
+                        planned(
+                            each.promise(), Optional.of(each.share()), Optional.empty(), first)),
                 signed.inEveryTrial().stream()
-                    .filter(each -> each.promise().scenario().equals(scenario))
-                    .map(each -> planned(each.promise(), Optional.empty(), first)))
+                    .filter(each ->
+                        each.ofScenario().isPresent() || each.promise().scenario().equals(scenario))
+                    .map(each ->
+                        planned(
+                            each.promise(),
+                            Optional.empty(),
+                            each.ofScenario().map(_ -> each.promise().scenario()),
+                            first)))
             .toList();
     return new CertificationPlan(
         "",
@@ -99,11 +108,15 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
 
   /** A promise without possible limits is reported by {@link PlanConsistency}. */
   private static PlannedPromise planned(
-      Promise promise, Optional<Double> share, Certification.Objective first) {
+      Promise promise,
+      Optional<Double> share,
+      Optional<String> scenario,
+      Certification.Objective first) {
     SamplingPlan limits =
         PlanConsistency.limits(share, first.confidence(), first.trialsPlanned())
             .orElse(SamplingPlan.everyTrial(first.trialsPlanned()));
-    return new PlannedPromise(promise.name(), promise.terms(), promise.bound(), share, limits);
+    return new PlannedPromise(
+        promise.name(), promise.terms(), promise.bound(), share, limits, scenario);
   }
 
   private static Optional<String> difference(Certification signed, Derivation derived) {

@@ -33,13 +33,18 @@ public record StoredTrial(
     figures = new TreeMap<>(figures);
   }
 
-  /** The outcome of a promise in this trial. */
-  Outcome outcomeOf(String promise) {
-    Found found = trial.promises().get(promise);
+  /**
+   * The outcome of a promise in this trial. What was seen of a scenario's safety promise counts
+   * even if a step failed.
+   */
+  Outcome outcomeOf(PlannedPromise promise) {
+    Found found = trial.promises().get(promise.name());
     if (found == null) {
       return Outcome.INCONCLUSIVE;
     }
-    return storyHeld ? found.outcome() : found.outcome().worse(Outcome.INCONCLUSIVE);
+    return storyHeld || promise.scenario().isPresent()
+        ? found.outcome()
+        : found.outcome().worse(Outcome.INCONCLUSIVE);
   }
 
   /** The same without its machine, which is that of the trial before. */

@@ -16,6 +16,9 @@ public record TestMachine(
     SortedMap<String, String> versions,
     SortedMap<String, String> machine,
     SortedMap<String, Double> agentTimingSeconds) {
+  /** Begins the name of a version that is the hash of the files from which an image was built. */
+  static final String INPUTS = "image inputs of ";
+
   public TestMachine {
     versions = new TreeMap<>(versions);
     machine = new TreeMap<>(machine);
@@ -38,8 +41,9 @@ public record TestMachine(
 
   /**
    * Whether a difference in this part of the versions matters. Ordeal's own images are built on
-   * each machine, so their digests differ and their labels are compared instead. An image of the
-   * user's is known by its digest alone; one that was built for a copy has another name each time.
+   * each machine, so their digests differ and their labels and their inputs are compared instead.
+   * An image of the user's is known by its digest alone; one that was built for a copy has another
+   * name each time.
    */
   public static boolean isComparable(String part, Map<String, String> otherVersions) {
     return !part.startsWith("image ")

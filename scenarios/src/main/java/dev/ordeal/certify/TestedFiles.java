@@ -18,6 +18,7 @@ import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.language.ScenarioFiles;
 import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Located;
@@ -256,10 +257,33 @@ final class TestedFiles {
   }
 
   private static boolean isPartOfOrdeal(Path file) {
+    return foldersOfOrdeal().anyMatch(file::startsWith);
+  }
+
+  private static Stream<Path> foldersOfOrdeal() {
     Path home = Path.of(System.getProperty("ordeal.home", "/nowhere")).toAbsolutePath();
     return Stream.of(
             "scenarios/library", "scenarios/found", "scenarios/endurance", "topology/environments")
-        .anyMatch(folder -> file.startsWith(home.resolve(folder)));
+        .map(home::resolve);
+  }
+
+  /**
+   * Whether a file of a certificate is not the user's: it ships with Ordeal, or was made from
+   * options.
+   */
+  static boolean isFromOrdeal(TestedFile file) {
+    return switch (file.kind()) {
+      case OBJECTIVES -> file.path().equals(OBJECTIVE);
+      case ENVIRONMENT ->
+          EnvironmentLibrary.shippedNames().stream()
+              .anyMatch(name -> file.path().equals(name + ".yaml"));
+      case SCENARIO ->
+          foldersOfOrdeal()
+              .filter(Files::isDirectory)
+              .flatMap(folder -> ScenarioFiles.in(folder).stream())
+              .anyMatch(shipped -> String.valueOf(shipped.getFileName()).equals(file.path()));
+      case CONFIGURATION -> false;
+    };
   }
 
   private static String slashes(Path path) {

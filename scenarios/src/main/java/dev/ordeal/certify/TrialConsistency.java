@@ -72,10 +72,11 @@ final class TrialConsistency {
 
   private Optional<String> ofPromises(StoredTrial stored) {
     TrialRecord trial = stored.trial();
-    for (PlannedPromise promise : plan.promises()) {
+    for (PlannedPromise promise : plan.promisesOf(trial.scenario())) {
       Found found = trial.promises().get(promise.name());
       if (found == null) {
-        if (!trial.promises().isEmpty()) {
+        // The default promise about an application has no verdict if nothing was read back.
+        if (!trial.promises().isEmpty() && promise.scenario().isEmpty()) {
           return Optional.of("has no verdict on " + promise.name());
         }
         continue;
@@ -86,7 +87,7 @@ final class TrialConsistency {
             "is recorded as %s with %s, but %s is promised %s"
                 .formatted(
                     found.outcome().text(),
-                    new Figure("", found.value().orElse(Double.NaN), unit).text(),
+                    found.figure(unit).text(),
                     promise.name(),
                     promise.bound()));
       }
@@ -119,7 +120,8 @@ final class TrialConsistency {
     var bounds = FigureBounds.of(promise.terms(), unit);
     return switch (found.outcome()) {
       case PASS ->
-          value >= bounds.least() - ROUNDING
+          !(found.isLowerBound() && Double.isFinite(bounds.most()))
+              && value >= bounds.least() - ROUNDING
               && value <= bounds.most() + ROUNDING
               && (!isOutage || unit.equals("s"));
       case FAIL -> !isOutage || value >= bounds.most() - ROUNDING;

@@ -8,6 +8,7 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.trials.FinishedTrial;
+import dev.ordeal.trials.Folders;
 import dev.ordeal.trials.StoredVerdict;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.AtomicFile;
@@ -69,6 +70,23 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
     return result;
   }
 
+  /**
+   * Takes back an attempt that a full disk ended, so that it is none of the two. Evidence that
+   * counts stays, and so does the first sight of lost writes or split brain. This needs no space.
+   */
+  void withdraw() {
+    if (evidence().flatMap(this::counting).isPresent()) {
+      return;
+    }
+    if (KeptRuns.safetyOfAttempt(folder).hasViolation()
+        && !KeptRuns.safetyOfAttempt(aside()).hasViolation()) {
+      Folders.remove(aside());
+      putAside();
+    } else {
+      Folders.remove(folder);
+    }
+  }
+
   private void putAside() {
     try {
       if (Files.exists(folder)) {
@@ -112,23 +130,34 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
     }
   }
 
+  /** The judgement that counts, stored with the evidence. */
   private Optional<Judgement> judge() {
     var run = new RunFolder(folder);
+    return evidence()
+        .flatMap(evidence ->
+            counting(evidence)
+                .map(judgement -> {
+                  if (run.sha256().isEmpty()) {
+                    // A killed process left no checksums, and the certificate names the evidence by
+                    // them.
+                    run.seal();
+                  }
+                  StoredVerdict.write(run, judgement, evidence.run());
+                  return judgement;
+                }));
+  }
+
+  private Optional<Evidence> evidence() {
     try {
-      Evidence evidence = run.read();
-      var judgement = Judgement.of(set.scenario(), evidence);
-      boolean isComplete = evidence.of(Event.RunEnded.class).anyMatch(Event.RunEnded::completed);
-      if (!isComplete && judgement.outcome() != Outcome.FAIL) {
-        return Optional.empty();
-      }
-      if (run.sha256().isEmpty()) {
-        // A killed process left no checksums, and the certificate names the evidence by them.
-        run.seal();
-      }
-      StoredVerdict.write(run, judgement, evidence.run());
-      return Optional.of(judgement);
+      return Optional.of(new RunFolder(folder).read());
     } catch (UnreadableEvidence cutOffAtTheStart) {
       return Optional.empty();
     }
+  }
+
+  private Optional<Judgement> counting(Evidence evidence) {
+    boolean isComplete = evidence.of(Event.RunEnded.class).anyMatch(Event.RunEnded::completed);
+    return Optional.of(Judgement.of(set.scenario(), evidence))
+        .filter(judgement -> isComplete || judgement.outcome() == Outcome.FAIL);
   }
 }

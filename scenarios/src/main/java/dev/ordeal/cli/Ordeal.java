@@ -8,6 +8,7 @@ import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.Screen;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.Terminal;
+import dev.ordeal.trials.FailureText;
 import dev.ordeal.trials.JavaErrors;
 import dev.ordeal.trials.OrdealVersion;
 import java.io.OutputStreamWriter;

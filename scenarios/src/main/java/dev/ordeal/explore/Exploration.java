@@ -30,9 +30,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -60,18 +57,9 @@ public final class Exploration {
   private final Settings settings;
   private final Set<? extends Decorator> decorators;
   private final ScheduleGenerator generator;
-  private final SortedSet<Integer> states;
-  private final SortedMap<String, Long> rules;
-  private final SortedSet<Long> completedAhead = new TreeSet<>();
-  private final List<ExplorationState.Found> found;
   private final ExplorationState previous;
-  private long next;
-  private long nextUnstarted;
-  private int running;
-  private long runs;
-  private long simulations;
-  private long inconclusive;
-  private long repeated;
+  private final ExplorationTally tally;
+  private volatile boolean hasFinding;
   private volatile boolean interrupted;
 
   /**
@@ -106,10 +94,6 @@ public final class Exploration {
     public Settings {
       environments = List.copyOf(environments);
     }
-
-    private boolean isInShard(long seed) {
-      return Math.floorMod(seed, shards) == shard - 1;
-    }
   }
 
   /**
@@ -139,11 +123,7 @@ public final class Exploration {
     this.generator =
         new ScheduleGenerator(
             previous.environments(), previous.storeKind(), previous.generatorVersion());
-    this.states = new TreeSet<>(previous.states());
-    this.rules = new TreeMap<>(previous.rules());
-    this.found = new ArrayList<>(previous.found());
-    this.next = previous.next();
-    this.nextUnstarted = previous.next();
+    this.tally = new ExplorationTally(previous, settings.shard(), settings.shards());
   }
 
   /**
@@ -152,8 +132,7 @@ public final class Exploration {
    */
   public static Path writeScenario(
       List<String> environments, StoreKind store, int generator, long seed, Path folder) {
-    String name = "drawn-" + seed + (generator == FIRST_GENERATOR ? "" : "-v" + generator);
-    Path file = folder.resolve(onStore(name, store) + ".yaml");
+    Path file = folder.resolve(fileName(store, generator, seed));
     write(
         file,
         SeedRun.of(
@@ -163,6 +142,11 @@ public final class Exploration {
             .draft()
             .text());
     return file;
+  }
+
+  private static String fileName(StoreKind store, int generator, long seed) {
+    return onStore("drawn-" + seed + (generator == FIRST_GENERATOR ? "" : "-v" + generator), store)
+        + ".yaml";
   }
 
   /** The state from which this call starts. */
@@ -222,7 +206,7 @@ public final class Exploration {
     }
   }
 
-  /** Stops after the schedules that are running. Thread-safe. */
+  /** Stops after the schedules that are running, and shrinks them no further. Thread-safe. */
   public void interrupt() {
     interrupted = true;
   }
@@ -240,11 +224,17 @@ public final class Exploration {
     for (int i = 0; i < settings.jobs(); i++) {
       all.add(workers.spawn("job " + i, () -> work(startTime)));
     }
-    for (Task each : all) {
-      while (!each.join(PROGRESS_INTERVAL)) {
-        progress.accept(progress(startTime));
-        state(startTime).write(settings.folder());
+    try {
+      for (Task each : all) {
+        while (!each.join(PROGRESS_INTERVAL)) {
+          progress.accept(progress(startTime));
+          state(startTime).write(settings.folder());
+        }
       }
+    } finally {
+      // After a failure, no other job may go on writing to the folder.
+      interrupt();
+      workers.kill();
     }
     progress.accept(progress(startTime));
     ExplorationState state = state(startTime);
@@ -271,14 +261,12 @@ public final class Exploration {
             .time()
             .filter(limit -> clock.monotonic().since(startTime).compareTo(limit) > 0)
             .isPresent();
-    if (interrupted || timeIsUp || runs + running >= settings.runs()) {
-      return Optional.empty();
-    }
-    while (!settings.isInShard(nextUnstarted)) {
-      nextUnstarted++;
-    }
-    running++;
-    return Optional.of(nextUnstarted++);
+    boolean stops =
+        interrupted
+            || (hasFinding && !settings.keepsGoing())
+            || timeIsUp
+            || tally.begun() >= settings.runs();
+    return stops ? Optional.empty() : Optional.of(tally.begin());
   }
 
   private void run(long seed) {
@@ -299,6 +287,11 @@ public final class Exploration {
                   "Two runs with the same seed gave different evidence.",
                   seed));
     } else if (broken.isPresent()) {
+      write(
+          settings
+              .folder()
+              .resolve(fileName(previous.storeKind(), previous.generatorVersion(), seed)),
+          draft.text());
       shrunk = Optional.of(shrink(draft, seed, broken.get()));
     }
     complete(seed, result, repeats && same, shrunk);
@@ -307,7 +300,11 @@ public final class Exploration {
   private ExplorationState.Found shrink(DraftScenario draft, long seed, Verdict broken) {
     ScheduleShrinker.Shrunk smallest =
         ScheduleShrinker.shrink(
-            draft, seed, broken.promise(), decorators, settings.shrinkingLimit());
+            draft,
+            seed,
+            broken.promise(),
+            decorators,
+            simulations -> simulations < settings.shrinkingLimit() && !interrupted);
     String detail =
         ScheduleRun.of(smallest.draft(), smallest.seed(), decorators).broken().stream()
             .filter(verdict -> verdict.promise().equals(broken.promise()))
@@ -338,28 +335,19 @@ public final class Exploration {
   }
 
   private synchronized void complete(
-      long seed, SeedRun result, boolean wasRepeated, Optional<ExplorationState.Found> newlyFound) {
+      long seed, SeedRun result, boolean wasRepeated, Optional<ExplorationState.Found> found) {
     ScheduleRun run = result.run();
-    running--;
-    runs++;
-    simulations += result.simulations();
-    inconclusive += run.conclusive() ? 0 : 1;
-    repeated += wasRepeated ? 1 : 0;
-    states.addAll(run.paths().states());
-    run.paths().rules().forEach(rule -> rules.merge(rule, 1L, Long::sum));
-    newlyFound.ifPresent(found::add);
-    if (newlyFound.isPresent() && !settings.keepsGoing()) {
-      interrupted = true;
-    }
-    completedAhead.add(seed);
-    while (next < nextUnstarted && (!settings.isInShard(next) || completedAhead.remove(next))) {
-      next++;
+    tally.end(
+        seed,
+        new ExplorationTally.Result(
+            result.simulations(), run.conclusive(), wasRepeated, run.paths(), found));
+    if (found.isPresent()) {
+      hasFinding = true;
     }
   }
 
   private synchronized Progress progress(Moment startTime) {
-    return new Progress(
-        runs, simulations, seconds(startTime), states.size(), rules.size(), found.size(), next);
+    return tally.progress(seconds(startTime));
   }
 
   private double seconds(Moment startTime) {
@@ -367,20 +355,6 @@ public final class Exploration {
   }
 
   private synchronized ExplorationState state(Moment startTime) {
-    return new ExplorationState(
-        previous.environments(),
-        previous.store(),
-        previous.generator(),
-        previous.first(),
-        next,
-        previous.shard(),
-        previous.runs() + runs,
-        previous.plays() + simulations,
-        previous.unsaid() + inconclusive,
-        previous.repeated() + repeated,
-        previous.seconds() + seconds(startTime),
-        new TreeSet<>(states),
-        new TreeMap<>(rules),
-        List.copyOf(found));
+    return tally.state(seconds(startTime));
   }
 }

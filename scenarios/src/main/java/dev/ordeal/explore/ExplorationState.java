@@ -3,17 +3,21 @@ package dev.ordeal.explore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.EnumFeature;
@@ -40,6 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param states hashes of the distinct states of the cluster
  * @param rules the number of schedules in which each rule of the agents' policy was applied
  * @param found the schedules that broke a promise
+ * @param merged the seeds of each shard; empty unless it is a sum, and in sums of earlier releases
  */
 public record ExplorationState(
     List<String> environments,
@@ -55,13 +60,14 @@ public record ExplorationState(
     double seconds,
     SortedSet<Integer> states,
     SortedMap<String, Long> rules,
-    List<Found> found) {
+    List<Found> found,
+    Optional<List<SeedRange>> merged) {
   /**
    * The newest version of the file; a reader refuses a newer one. Files of version 1 may have none.
-   * Only a file that names a store has version 2, and one that names a generator version 3, so
-   * older releases still continue all others.
+   * Only a file that names a store has version 2, one that names a generator version 3, and a sum
+   * of shards version 4, so older releases still continue all others.
    */
-  private static final int SCHEMA = 3;
+  private static final int SCHEMA = 4;
 
   private static final String FILE = "exploration.json";
   private static final JsonMapper JSON =
@@ -94,7 +100,8 @@ public record ExplorationState(
         0,
         new TreeSet<>(),
         new TreeMap<>(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** Whether {@code folder} has the state of an exploration. */
@@ -105,11 +112,20 @@ public record ExplorationState(
   /**
    * Reads the state from {@code folder}.
    *
-   * @throws dev.ordeal.evidence.UnreadableEvidence with the position, when the file is damaged or
-   *     of a newer version
+   * @throws UnreadableEvidence with the position, when the file is damaged or of a newer version
    */
   public static ExplorationState read(Path folder) {
-    return StoredJson.read(folder.resolve(FILE), JSON, ExplorationState.class, SCHEMA);
+    ExplorationState state =
+        StoredJson.read(folder.resolve(FILE), JSON, ExplorationState.class, SCHEMA);
+    try {
+      var _ = state.seeds();
+    } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
+      throw new UnreadableEvidence(
+          folder.resolve(FILE)
+              + ":1:1: the file is damaged: `shard` is not valid; restore it from a copy",
+          invalid);
+    }
+    return state;
   }
 
   /** Writes the file atomically. */
@@ -119,7 +135,11 @@ public record ExplorationState(
 
       ObjectNode file =
           JSON.createObjectNode()
-              .put(StoredJson.VERSION, generator.isPresent() ? SCHEMA : store.isPresent() ? 2 : 1);
+              .put(
+                  StoredJson.VERSION,
+                  merged.isPresent()
+                      ? SCHEMA
+                      : generator.isPresent() ? 3 : store.isPresent() ? 2 : 1);
       file.setAll((ObjectNode) JSON.valueToTree(this));
       AtomicFile.write(
           folder.resolve(FILE), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(file));
@@ -138,18 +158,46 @@ public record ExplorationState(
     return generator.orElse(Exploration.FIRST_GENERATOR);
   }
 
+  /** Without the folders of files, which differ between machines. */
+  public List<String> environmentNames() {
+    return environments.stream().map(name -> name.substring(name.lastIndexOf('/') + 1)).toList();
+  }
+
   /** Whether this is the sum of several shards. */
   public boolean hasSeveralShards() {
     return shard.contains(" ");
   }
 
-  /** The sum of two shards of one exploration. */
+  /** The seeds that were run. For a sum of an earlier release, all that each shard may have run. */
+  List<SeedRange> seeds() {
+    return merged.orElseGet(
+        () -> Stream.of(shard.split(" ")).map(each -> SeedRange.of(first, next, each)).toList());
+  }
+
+  /** The lowest seed that both have run. */
+  public OptionalLong firstSeedSharedWith(ExplorationState other) {
+    return seeds().stream()
+        .flatMap(own -> other.seeds().stream().map(own::firstSharedWith))
+        .flatMapToLong(OptionalLong::stream)
+        .min();
+  }
+
+  /** Whether this has all shards of {@code other}, each at least as far. */
+  public boolean contains(ExplorationState other) {
+    return environmentNames().equals(other.environmentNames())
+        && store.equals(other.store)
+        && generator.equals(other.generator)
+        && other.seeds().stream()
+            .allMatch(range -> seeds().stream().anyMatch(own -> own.contains(range)));
+  }
+
+  /** The sum of two shards of one exploration, which must not share a seed. */
   public ExplorationState and(ExplorationState other) {
     SortedSet<Integer> allStates = new TreeSet<>(states);
     allStates.addAll(other.states);
     SortedMap<String, Long> allRules = new TreeMap<>(rules);
     other.rules.forEach((rule, runs) -> allRules.merge(rule, runs, Long::sum));
-    List<Found> allFound = new java.util.ArrayList<>(found);
+    List<Found> allFound = new ArrayList<>(found);
     allFound.addAll(other.found);
     return new ExplorationState(
         environments,
@@ -165,6 +213,7 @@ public record ExplorationState(
         seconds + other.seconds,
         allStates,
         allRules,
-        allFound);
+        allFound,
+        Optional.of(Stream.concat(seeds().stream(), other.seeds().stream()).toList()));
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
  * Shrinks a schedule that breaks a promise, as long as it breaks the same one: fewer steps first,
@@ -27,7 +28,7 @@ final class ScheduleShrinker {
 
   private final String promise;
   private final Set<? extends Decorator> decorators;
-  private final int maxSimulations;
+  private final IntPredicate mayGoOn;
   private DraftScenario draft;
   private long seed;
   private int simulations;
@@ -37,12 +38,12 @@ final class ScheduleShrinker {
       long seed,
       String promise,
       Set<? extends Decorator> decorators,
-      int maxSimulations) {
+      IntPredicate mayGoOn) {
     this.draft = draft;
     this.seed = seed;
     this.promise = promise;
     this.decorators = decorators;
-    this.maxSimulations = maxSimulations;
+    this.mayGoOn = mayGoOn;
   }
 
   /**
@@ -53,7 +54,7 @@ final class ScheduleShrinker {
   record Shrunk(DraftScenario draft, long seed, int simulations) {}
 
   /**
-   * The smallest schedule found within {@code maxSimulations} simulations.
+   * The smallest schedule found while {@code mayGoOn} accepts the number of simulations so far.
    *
    * @param draft a schedule that breaks {@code promise} with {@code seed}
    */
@@ -62,8 +63,8 @@ final class ScheduleShrinker {
       long seed,
       String promise,
       Set<? extends Decorator> decorators,
-      int maxSimulations) {
-    var shrinker = new ScheduleShrinker(draft, seed, promise, decorators, maxSimulations);
+      IntPredicate mayGoOn) {
+    var shrinker = new ScheduleShrinker(draft, seed, promise, decorators, mayGoOn);
     shrinker.shrink();
     return new Shrunk(shrinker.draft, shrinker.seed, shrinker.simulations);
   }
@@ -71,7 +72,7 @@ final class ScheduleShrinker {
   private void shrink() {
     keepOnePromise();
     boolean smaller = true;
-    while (smaller && simulations < maxSimulations) {
+    while (smaller && mayGoOn.test(simulations)) {
       smaller = removeSteps();
       smaller |= shortenTimes();
       smaller |= simplifyWorkloadAndEnvironment();
@@ -207,7 +208,7 @@ final class ScheduleShrinker {
   }
 
   private boolean accept(DraftScenario smaller) {
-    for (int i = 0; i < SEEDS_PER_SCHEDULE && simulations < maxSimulations; i++) {
+    for (int i = 0; i < SEEDS_PER_SCHEDULE && mayGoOn.test(simulations); i++) {
       simulations++;
       if (ScheduleRun.of(smaller, seed + i, decorators).breaks(promise)) {
         draft = smaller;

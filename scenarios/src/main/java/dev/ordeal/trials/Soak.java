@@ -3,6 +3,7 @@ package dev.ordeal.trials;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.containers.Environments;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.world.AtomicFile;
@@ -71,7 +72,16 @@ public final class Soak implements AutoCloseable {
         && rounds.size() < settings.rounds()
         && !currentTrial.isInterrupted()
         && world.monotonic().since(begin).compareTo(settings.time()) < 0) {
-      SoakRound round = round(rounds.size() + 1, startNotes);
+      SoakRound round;
+      try {
+        round = round(rounds.size() + 1, startNotes);
+      } catch (EnvironmentFailed failure) {
+        if (currentTrial.isInterrupted()) {
+          // An interruption abandons the start of a round. The earlier rounds still count.
+          break;
+        }
+        throw failure;
+      }
       rounds.add(round);
       progress.accept(round);
       continues = settings.keepsGoing() || round.judgement().outcome() != Outcome.FAIL;

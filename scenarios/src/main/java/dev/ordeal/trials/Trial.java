@@ -36,6 +36,7 @@ public final class Trial {
   private final Path folder;
   private final RunDescription description;
   private final RunWriter writer;
+  private final GuardedRecorder recorder;
   private final ScenarioEngine engine;
 
   /**
@@ -61,12 +62,13 @@ public final class Trial {
     writer =
         RunWriter.open(folder, description, ScenarioSecrets.removedFrom(scenario.text()), world);
     keepEnvironmentFile();
+    recorder = new GuardedRecorder(writer, () -> interrupt("the evidence could not be written"));
     engine =
         new ScenarioEngine(
             world,
             environment,
             scenario,
-            writer,
+            recorder,
             listeners,
             Optional.of(new RunFolder(folder).logs()));
   }
@@ -104,7 +106,7 @@ public final class Trial {
   /** Runs the scenario. Afterwards the environment is no longer needed. */
   void record(ScenarioEngine.Preparation preparation) {
     try (writer) {
-      engine.run(describing(preparation));
+      recorder.during(() -> engine.run(describing(preparation)));
     }
   }
 

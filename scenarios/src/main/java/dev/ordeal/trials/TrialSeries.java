@@ -14,7 +14,6 @@ import dev.ordeal.promises.Capability;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -68,9 +67,10 @@ public final class TrialSeries implements AutoCloseable {
    *
    * @throws EnvironmentFailed when no container can be reached from here, or a user's project
    *     cannot be judged
+   * @throws FullDisk when the evidence could not be written for lack of space
    */
   public FinishedTrial run(TrialSet set, long seed, List<Consumer<Event>> listeners) {
-    Path folder = runs.resolve(set.folder(seed));
+    Path folder = FolderName.unused(runs.resolve(set.folder(seed)));
     drill = Drill.of(set.scenario().plan());
     if (set.delays().isEmpty() && !set.scenario().plan().offers(Capability.RUNNING_CLUSTER)) {
       // Not counted as a failed trial: the next ones could not run either.
@@ -97,13 +97,12 @@ public final class TrialSeries implements AutoCloseable {
     } catch (RuntimeException | VirtualMachineError failure) {
       // The state of the environment is unknown after a failure.
       drill.ifPresent(each -> each.stop("a run failed"));
+      Optional<FullDisk> full = FullDisk.in(failure, runs);
       pool.close();
-      return new FinishedTrial(
-          set,
-          seed,
-          folder,
-          Optional.empty(),
-          Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+      if (full.isPresent()) {
+        throw full.get();
+      }
+      return new FinishedTrial(set, seed, folder, Optional.empty(), FailureText.of(failure));
     } finally {
       currentTrial.ended();
     }

@@ -131,4 +131,14 @@ class CertificationReportTest {
   void bounds_are_compared_in_the_unit_of_the_figure(String terms, String unit, double bound) {
     assertThat(FigureBounds.first(terms, unit)).contains(bound);
   }
+
+  @Test
+  void trials_that_depend_on_each_other_show_nothing() {
+    for (int i = 0; i < 29; i++) {
+      run(1, Outcome.PASS, 0.1 + i * 0.01);
+    }
+
+    assertThat(report().result()).isEqualTo(Result.NOT_SHOWN);
+    assertThat(report().notShown().getFirst()).endsWith("the trials were not independent.");
+  }
 }

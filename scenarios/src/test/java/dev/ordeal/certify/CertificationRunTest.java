@@ -12,6 +12,7 @@ import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.trials.FinishedTrial;
+import dev.ordeal.trials.FullDisk;
 import dev.ordeal.trials.SimulationDelays;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
@@ -308,5 +309,32 @@ class CertificationRunTest {
 
   private static FinishedTrial refuse(TrialSet set, long seed) {
     throw new AssertionError("seed " + seed + " of " + set.name() + " is played again");
+  }
+
+  @Test
+  void a_full_disk_uses_up_no_attempt() {
+    run().run(set, FIRST, this::simulate);
+    for (int i = 0; i < 3; i++) {
+      assertThatThrownBy(() ->
+              run()
+                  .run(
+                      set,
+                      FIRST + 1,
+                      (_, seed) -> {
+                        try {
+                          cutOff(seed, 50);
+                        } catch (IOException error) {
+                          throw new UncheckedIOException(error);
+                        }
+                        throw FullDisk.in(new IOException("No space left on device")).orElseThrow();
+                      }))
+          .isInstanceOf(FullDisk.class);
+    }
+
+    run().run(set, FIRST + 1, this::simulate);
+
+    assertThat(state.trials().getLast())
+        .returns(false, StoredTrial::cutOff)
+        .returns(Outcome.PASS, trial -> trial.trial().outcome());
   }
 }

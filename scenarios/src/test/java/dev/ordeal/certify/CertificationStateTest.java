@@ -45,7 +45,7 @@ class CertificationStateTest {
     CertificationState.Content content = CertificationState.read(folder);
     assertThat(content.plan().promises().getFirst().plan()).isEqualTo(new SamplingPlan(29, 0, 7));
     assertThat(content.trials())
-        .extracting(trial -> trial.outcomeOf("writes-out"))
+        .extracting(trial -> trial.outcomeOf(content.plan().promises().getFirst()))
         .containsExactly(Outcome.PASS, Outcome.FAIL);
 
     Path written = folder.resolve("written");
@@ -79,7 +79,7 @@ class CertificationStateTest {
 
   @ParameterizedTest
   @CsvSource({
-    "certification.json, '\"schema\" : 1', '\"schema\" : 2', certification.json:1:1: ",
+    "certification.json, '\"schema\" : 1', '\"schema\" : 3', certification.json:1:1: ",
     "certification.json, '\"trials\" : 29', '\"trials\" : many', certification.json:",
     "trials.jsonl, '{\"trial\"', '{\"trail\"', trials.jsonl:1:1: the file is damaged"
   })

@@ -81,8 +81,7 @@ class ObjectiveChecksTest {
     var objective =
         new Objective(Optional.empty(), "", "", List.of(), promises, 0.95, 0, Duration.ZERO);
     var sets = List.of(TrialSet.of(file, scenario, Optional.empty()));
-    return ObjectiveChecks.read(
-            CertificationPlan.of(objective, sets, 1, Shard.ALL, false, List.of(), Instant.EPOCH))
-        .orElseThrow();
+    var plan = CertificationPlan.of(objective, sets, 1, Shard.ALL, false, List.of(), Instant.EPOCH);
+    return ObjectiveChecks.read(plan, plan.promises()).orElseThrow();
   }
 }

@@ -73,7 +73,11 @@ class ObjectiveReaderTest {
     assertThat(objective.scenarios())
         .allSatisfy(each -> {
           assertThat(each.scenario().plan().agent().word()).isEqualTo("patroni");
-          assertThat(each.scenario().promises()).hasSize(2);
+          assertThat(each.scenario().promises()).hasSize(2 + each.safety().size());
+          assertThat(each.safety())
+              .extracting(Objective.Promised::name)
+              .contains("acknowledged-writes-lost")
+              .doesNotContain("leaders-at-once", "every-node-streams-again");
           assertThat(each.scenario().expected()).isEmpty();
         });
   }

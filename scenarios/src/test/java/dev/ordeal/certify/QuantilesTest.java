@@ -18,22 +18,22 @@ class QuantilesTest {
    */
   @Test
   void limits_of_the_median_are_those_of_the_tables() {
-    assertThat(Quantiles.of(upTo(10), 0.5, 0.975))
+    assertThat(exact(upTo(10), 0.5, 0.975))
         .returns(5.0, Quantile::value)
         .returns(2.0, quantile -> quantile.atLeast().orElseThrow())
         .returns(9.0, quantile -> quantile.atMost().orElseThrow());
-    assertThat(Quantiles.of(upTo(20), 0.5, 0.975))
+    assertThat(exact(upTo(20), 0.5, 0.975))
         .returns(6.0, quantile -> quantile.atLeast().orElseThrow())
         .returns(15.0, quantile -> quantile.atMost().orElseThrow());
   }
 
   @Test
   void too_few_values_give_no_limit() {
-    Quantile five = Quantiles.of(upTo(5), 0.5, 0.975);
+    Quantile five = exact(upTo(5), 0.5, 0.975);
     assertThat(five.atLeast()).isEmpty();
     assertThat(five.atMost()).isEmpty();
-    assertThat(Quantiles.of(upTo(298), 0.99, 0.95).atMost()).isEmpty();
-    assertThat(Quantiles.of(upTo(1), 0.99, 0.95).value()).isEqualTo(1);
+    assertThat(exact(upTo(298), 0.99, 0.95).atMost()).isEmpty();
+    assertThat(exact(upTo(1), 0.99, 0.95).value()).isEqualTo(1);
   }
 
   @Test
@@ -45,7 +45,7 @@ class QuantilesTest {
       double[] values = new double[100];
       Arrays.setAll(values, _ -> -Math.log(1 - random.nextDouble()));
       Arrays.sort(values);
-      Quantile quantile = Quantiles.of(values, 0.9, 0.975);
+      Quantile quantile = exact(values, 0.9, 0.975);
       if (truth < quantile.atLeast().orElse(0) || truth > quantile.atMost().orElse(1e9)) {
         outside++;
       }
@@ -55,8 +55,24 @@ class QuantilesTest {
 
   @Test
   void the_trials_that_show_a_share_give_it_an_upper_limit() {
-    assertThat(Quantiles.of(upTo(299), 0.99, 0.95).atMost()).hasValue(299);
-    assertThat(Quantiles.of(upTo(473), 0.99, 0.95).atMost()).hasValue(472);
-    assertThat(Quantiles.of(upTo(59), 0.95, 0.95).atMost()).hasValue(59);
+    assertThat(exact(upTo(299), 0.99, 0.95).atMost()).hasValue(299);
+    assertThat(exact(upTo(473), 0.99, 0.95).atMost()).hasValue(472);
+    assertThat(exact(upTo(59), 0.95, 0.95).atMost()).hasValue(59);
+  }
+
+  private static Quantile exact(double[] sorted, double share, double confidence) {
+    return Quantiles.of(sorted, sorted, share, confidence);
+  }
+
+  @Test
+  void a_lower_bound_leaves_only_the_quantiles_below_it_exact() {
+    double[] most = upTo(10);
+    Arrays.fill(most, 8, 10, Double.POSITIVE_INFINITY);
+
+    Quantile median = Quantiles.of(upTo(10), most, 0.5, 0.975);
+    assertThat(median.figure("s").text()).isEqualTo("5 s");
+    assertThat(median.atMost()).isEmpty();
+    assertThat(Quantiles.of(upTo(10), most, 0.9, 0.975).figure("s").text())
+        .isEqualTo("at least 9 s");
   }
 }

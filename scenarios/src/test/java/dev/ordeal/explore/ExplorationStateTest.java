@@ -13,8 +13,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +52,8 @@ class ExplorationStateTest {
                   "runs/exploration/found-leaders-at-once-40.yaml",
                   "./ordeal run runs/exploration/found-leaders-at-once-40.yaml --world simulated"
                       + " --seed 40",
-                  3)));
+                  3)),
+          Optional.empty());
 
   @TempDir Path folder;
 
@@ -74,7 +78,7 @@ class ExplorationStateTest {
     ObjectNode written = (ObjectNode) json(folder);
     assertThat(written.remove("schema").asInt()).isEqualTo(1);
     assertThat(written)
-        .as("a new field goes into formats/exploration-3, and the old files are still read")
+        .as("a new field goes into a new sample in formats, and the old files are still read")
         .isEqualTo(json(sample()));
   }
 
@@ -114,7 +118,7 @@ class ExplorationStateTest {
         "'\"next\" : 41', '\"next\" : \"soon\"', ':4:', '`next`'",
         "'\"next\" : 41,', '', ':', '`next` is missing'",
         "'\"steps\" : 3\n  } ]\n}', '', ':23:', 'end-of-input'",
-        "'\"first\" : 1,', '\"schema\" : 4, \"first\" : 1,', ':1:1:', 'version 4'",
+        "'\"first\" : 1,', '\"schema\" : 5, \"first\" : 1,', ':1:1:', 'version 5'",
         "'\"first\" : 1,', '\"store\" : \"redis\", \"first\" : 1,', ':3:', '`store`'"
       })
   void a_damaged_file_is_reported_with_its_position_and_stays_unchanged(
@@ -149,5 +153,57 @@ class ExplorationStateTest {
     assertThatThrownBy(() -> ExplorationState.read(folder))
         .isInstanceOf(UnreadableEvidence.class)
         .hasMessage(file + ":1:1: the file is empty; restore it from a copy");
+  }
+
+  @Test
+  void a_sum_has_version_four_and_keeps_the_seeds_of_its_shards() throws Exception {
+    Path sample = sample().resolveSibling("exploration-4");
+    ExplorationState state = ExplorationState.read(sample);
+    state.write(folder);
+
+    assertThat(state.seeds()).containsExactly(new SeedRange(1, 5, 1, 2), new SeedRange(1, 4, 2, 2));
+    assertThat(json(folder)).isEqualTo(json(sample));
+  }
+
+  @Test
+  void a_seed_behind_one_that_still_runs_is_not_stored() {
+    var tally = new ExplorationTally(FIRST, 1, 1);
+    var result = new ExplorationTally.Result(1, true, false, CoveredPaths.none(), Optional.empty());
+    long slow = tally.begin();
+    tally.end(tally.begin(), result);
+
+    assertThat(tally.state(0)).isEqualTo(FIRST);
+    tally.end(slow, result);
+    assertThat(tally.state(0))
+        .returns(42L, ExplorationState::runs)
+        .returns(43L, ExplorationState::next);
+  }
+
+  @Test
+  void the_first_shared_seed_is_that_of_a_search_through_all() {
+    var random = new SplittableRandom(1);
+    for (int i = 0; i < 2000; i++) {
+      List<SeedRange> two =
+          Stream.generate(() -> random.nextInt(1, 7))
+              .limit(2)
+              .map(shards ->
+                  new SeedRange(
+                      random.nextInt(-20, 20),
+                      random.nextInt(40),
+                      1 + random.nextInt(shards),
+                      shards))
+              .toList();
+      assertThat(two.getFirst().firstSharedWith(two.getLast()))
+          .as("%s", two)
+          .isEqualTo(
+              LongStream.range(-20, 40)
+                  .filter(seed ->
+                      two.stream()
+                          .allMatch(each ->
+                              seed >= each.first()
+                                  && seed < each.next()
+                                  && Math.floorMod(seed, each.shards()) == each.shard() - 1))
+                  .findFirst());
+    }
   }
 }

@@ -16,7 +16,9 @@ import java.util.List;
  * evidence of a rare failure survives later builds.
  */
 record RunsOfBuilds(Path folder) {
-  /** The number of earlier builds to keep. */
+  /**
+   * The number of earlier folders to keep. A build makes up to two, so the last two builds stay.
+   */
   static final int KEPT = 4;
 
   private static final DateTimeFormatter NAME =

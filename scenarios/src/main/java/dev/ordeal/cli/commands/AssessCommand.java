@@ -27,6 +27,8 @@ import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.trials.FolderLock;
+import dev.ordeal.trials.Folders;
 import dev.ordeal.world.AtomicFile;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
@@ -106,8 +108,17 @@ public final class AssessCommand extends Subcommand {
     }
     requireNone(problems);
 
+    Path folder = folder(files);
+    try (var _ = FolderLock.of(folder, "--runs")) {
+      return assess(files, request, earlier, folder);
+    }
+  }
+
+  private ExitCode assess(
+      List<UserFile> files, Assessor.Request request, Optional<Assessment> earlier, Path folder)
+      throws IOException {
+    var problems = new Problems();
     var printer = new AssessmentPrinter(resultFiles.textOut(spec.commandLine()));
-    Path folder = Files.createDirectories(folder(files));
     Assessor assessor;
     DrillSession session;
     try {
@@ -133,7 +144,7 @@ public final class AssessCommand extends Subcommand {
               printer.out());
     } catch (RuntimeException e) {
       if (ReportCommand.runsIn(folder).isEmpty()) {
-        ScratchFolder.delete(folder);
+        Folders.remove(folder);
       }
       throw e;
     }

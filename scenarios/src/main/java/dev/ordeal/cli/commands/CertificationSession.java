@@ -126,6 +126,7 @@ final class CertificationSession {
         // Printed here, since the process ends with the signal handler.
         printer.printProgress(run.progress(), clocks.wallClock(), Duration.ZERO);
         printer.printSafety(state.trials());
+        var _ = printer.printRefuted(run.progress());
         out.println("Interrupted; run the same command again to continue.");
         out.flush();
         return false;

@@ -1,7 +1,10 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.SigningKey;
+import dev.ordeal.certify.AttemptLog;
 import dev.ordeal.certify.CertificationPlan;
+import dev.ordeal.certify.CertificationProgress;
 import dev.ordeal.certify.CertificationReport;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.KeptRuns;
@@ -49,8 +52,9 @@ import picocli.CommandLine.Option;
       "Runs enough trials to show how often promises hold, and writes a signed certificate.",
       "The number of trials is fixed in advance. After an interruption, run the same command again"
           + " to continue.",
-      "Exit codes: 0 if all promises were shown or a shard is complete; 1 if a promise was"
-          + " refuted; 3 if a promise was neither shown nor refuted."
+      "Exit codes: 0 if all promises were shown or a shard is complete; 1 if a promise was refuted,"
+          + " also by a shard or before an interruption; 3 if a promise was neither shown nor"
+          + " refuted."
     })
 public final class CertifyCommand extends Subcommand {
   @Mixin private ObjectiveArguments objectiveArguments = new ObjectiveArguments();
@@ -99,8 +103,8 @@ public final class CertifyCommand extends Subcommand {
       names = "--earlier-attempt",
       paramLabel = "TEXT",
       description =
-          "Records in the certificate how an earlier attempt at this objective ended. Can be"
-              + " repeated.")
+          "Records in the certificate how an earlier attempt at this objective ended elsewhere;"
+              + " those with this key are recorded anyway. Can be repeated.")
   private List<String> earlierAttempts = List.of();
 
   private final SequencedSet<String> notes = new LinkedHashSet<>();
@@ -180,18 +184,28 @@ public final class CertifyCommand extends Subcommand {
             existing.isPresent()
                 ? CertificationState.open(target)
                 : CertificationState.begin(target, plan)) {
-      if (!new CertificationSession(state, sets, clocks, out).runTrials()) {
-        return ExitCode.INCONCLUSIVE;
+      AttemptLog attempts = AttemptLog.beside(key);
+      if (signingKey.isPresent()) {
+        attempts.begin(state.plan());
+      }
+      boolean isComplete = new CertificationSession(state, sets, clocks, out).runTrials();
+      var progress = new CertificationProgress(state.plan(), state.trials());
+      if (!isComplete) {
+        return progress.result() == Certification.Result.REFUTED
+            ? ExitCode.BROKEN
+            : ExitCode.INCONCLUSIVE;
       }
       if (signingKey.isEmpty()) {
-        new CertificationPrinter(out, state.plan()).printSafety(state.trials());
+        var printer = new CertificationPrinter(out, state.plan());
+        printer.printSafety(state.trials());
+        boolean isRefuted = printer.printRefuted(progress);
         out.println(
             "Shard %s is complete. Combine all shards with `ordeal merge FOLDER... --into FOLDER`."
                 .formatted(state.plan().shard()));
-        return ExitCode.HELD;
+        return isRefuted ? ExitCode.BROKEN : ExitCode.HELD;
       }
       var content = new CertificationState.Content(state.plan().locatedAs(plan), state.trials());
-      return CertificateOutput.write(content, target, signingKey.get(), out);
+      return CertificateOutput.write(content, target, signingKey.get(), attempts, out);
     }
   }
 

@@ -11,6 +11,7 @@ import dev.ordeal.explore.Exploration;
 import dev.ordeal.explore.ExplorationState;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
+import dev.ordeal.trials.FolderLock;
 import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.yaml.Quantity;
 import java.io.PrintWriter;
@@ -68,7 +69,7 @@ public final class ExploreCommand extends Subcommand {
       names = "--shard",
       paramLabel = "I/N",
       description = "Runs part I of N of the schedules; `ordeal merge` combines the folders.")
-  private String shard = "1/1";
+  private @Nullable String shard;
 
   @Option(
       names = "--jobs",
@@ -82,6 +83,12 @@ public final class ExploreCommand extends Subcommand {
   @Override
   ExitCode run() {
     Exploration.Settings settings = settings();
+    try (var _ = FolderLock.of(settings.folder(), "--folder")) {
+      return explore(settings);
+    }
+  }
+
+  private ExitCode explore(Exploration.Settings settings) {
     PrintWriter out = out();
     var printer = new ExplorationPrinter(out);
     var exploration = new Exploration(settings, Set.of());
@@ -131,7 +138,7 @@ public final class ExploreCommand extends Subcommand {
     OutputFolder.problem("--folder", folder).ifPresent(errors::add);
     InputErrors.checkPositive("--runs", runs, errors);
     InputErrors.checkPositive("--jobs", jobs, errors);
-    Shard part = Shard.read(shard).orElseThrow(() -> invalidInput(InputErrors.invalidShard(shard)));
+    Shard part = shardFor(folder);
     requireValidInput();
     return new Exploration.Settings(
         environments.names(version),
@@ -148,6 +155,24 @@ public final class ExploreCommand extends Subcommand {
         SHRINKING_RUNS,
         folder,
         version);
+  }
+
+  /** A shard continues as itself; with other seeds it would overlap the other shards. */
+  private Shard shardFor(Path folder) {
+    Optional<Shard> chosen =
+        Optional.ofNullable(shard)
+            .map(text ->
+                Shard.read(text).orElseThrow(() -> invalidInput(InputErrors.invalidShard(text))));
+    Optional<Shard> stored =
+        ExplorationState.isIn(folder)
+            ? Shard.read(ExplorationState.read(folder).shard())
+            : Optional.empty();
+    if (chosen.isPresent() && stored.isPresent() && !chosen.equals(stored)) {
+      errors.add(
+          "--shard: the exploration in %s is shard %s; omit --shard to continue it, or use another --folder"
+              .formatted(folder, stored.get()));
+    }
+    return stored.or(() -> chosen).orElse(Shard.ALL);
   }
 
   /** An exploration continues with its own version. */

@@ -1,6 +1,9 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.certificate.CertificateText;
+import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.SigningKey;
+import dev.ordeal.certify.AttemptLog;
 import dev.ordeal.certify.CertificationPage;
 import dev.ordeal.certify.CertificationProgress;
 import dev.ordeal.certify.CertificationReport;
@@ -12,9 +15,10 @@ import dev.ordeal.cli.options.OutputFolder;
 import dev.ordeal.cli.output.CertificateOutput;
 import dev.ordeal.cli.output.CertificationPrinter;
 import dev.ordeal.cli.output.ExplorationPrinter;
-import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.explore.ExplorationState;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.trials.FolderLock;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -63,31 +68,56 @@ public final class MergeCommand extends Subcommand {
     into.flatMap(folder -> OutputFolder.problem("--into", folder)).ifPresent(errors::add);
     requireValidInput();
     List<ExplorationState> shards = folders.stream().map(ExplorationState::read).toList();
-    StoreKind store = shards.getFirst().storeKind();
     for (int i = 1; i < shards.size(); i++) {
-      if (shards.get(i).storeKind() != store) {
-        errors.add(
-            "%s: the exploration ran on %s, but that in %s on %s; merge only shards of one store"
-                .formatted(
-                    folders.get(i),
-                    shards.get(i).storeKind().title(),
-                    folders.getFirst(),
-                    store.title()));
-      }
-      if (shards.get(i).generatorVersion() != shards.getFirst().generatorVersion()) {
-        errors.add(
-            "%s: the exploration used generator %d, but that in %s used %d; merge only shards of one version"
-                .formatted(
-                    folders.get(i),
-                    shards.get(i).generatorVersion(),
-                    folders.getFirst(),
-                    shards.getFirst().generatorVersion()));
-      }
+      Path folder = folders.get(i);
+      obstacle(shards, i).ifPresent(text -> errors.add(folder + ": " + text));
     }
     requireValidInput();
     ExplorationState sum = shards.stream().reduce(ExplorationState::and).orElseThrow();
-    into.ifPresent(sum::write);
+    into.ifPresent(folder -> write(sum, folder));
     return new ExplorationPrinter(out()).print(sum);
+  }
+
+  /** Why the shard at {@code index} cannot be added to those before it. */
+  private Optional<String> obstacle(List<ExplorationState> shards, int index) {
+    ExplorationState first = shards.getFirst();
+    ExplorationState shard = shards.get(index);
+    if (shard.storeKind() != first.storeKind()) {
+      return Optional.of(
+          "the exploration ran on %s, but that in %s on %s; merge only shards of one store"
+              .formatted(shard.storeKind().title(), folders.getFirst(), first.storeKind().title()));
+    }
+    if (shard.generatorVersion() != first.generatorVersion()) {
+      return Optional.of(
+          "the exploration used generator %d, but that in %s used %d; merge only shards of one version"
+              .formatted(shard.generatorVersion(), folders.getFirst(), first.generatorVersion()));
+    }
+    if (!shard.environmentNames().equals(first.environmentNames())) {
+      return Optional.of(
+          "the exploration used other environments than that in %s; merge only shards with the same --environment"
+              .formatted(folders.getFirst()));
+    }
+    for (int i = 0; i < index; i++) {
+      OptionalLong shared = shard.firstSeedSharedWith(shards.get(i));
+      if (shared.isPresent()) {
+        return Optional.of(
+            "seed %d is also in %s; name each shard only once, and give each its own --shard or --seed"
+                .formatted(shared.getAsLong(), folders.get(i)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void write(ExplorationState sum, Path folder) {
+    try (var _ = FolderLock.of(folder, "--into")) {
+      if (ExplorationState.isIn(folder) && !sum.contains(ExplorationState.read(folder))) {
+        throw invalidInput(
+            "--into: "
+                + folder
+                + " contains other results, which would be lost; specify a new folder");
+      }
+      sum.write(folder);
+    }
   }
 
   private ExitCode certification() {
@@ -124,18 +154,23 @@ public final class MergeCommand extends Subcommand {
           "Trials are missing, so there is no result yet; "
               + into.map(folder -> "run them with `ordeal certify` and --folder " + folder)
                   .orElse("merge all shards"));
-      return ExitCode.INCONCLUSIVE;
+      return printer.printRefuted(progress) ? ExitCode.BROKEN : ExitCode.INCONCLUSIVE;
     }
     if (into.isPresent()) {
       SigningKey signingKey = SigningKey.at(key);
       joined.write(into.get());
-      return CertificateOutput.write(content, into.get(), signingKey, out);
+      try (var _ = FolderLock.of(into.get(), "--into")) {
+        return CertificateOutput.write(
+            content, into.get(), signingKey, AttemptLog.beside(key), out);
+      }
     }
     for (Path folder : folders) {
       content = KeptRuns.checked(content, folder);
     }
-    printer.printResults(CertificationReport.of(content, Path.of(""), Optional.empty()));
+    Certification certification = CertificationReport.of(content, Path.of(""), Optional.empty());
+    printer.printResults(certification);
     out.println("No certificate was written; add --into FOLDER to write one.");
-    return ExitCode.of(CertificationPage.outcome(progress.result()));
+    out.println(TerminalText.line(CertificateText.headline(certification)) + ".");
+    return ExitCode.of(CertificationPage.outcome(certification.result()));
   }
 }

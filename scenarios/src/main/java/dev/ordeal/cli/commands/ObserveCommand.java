@@ -20,6 +20,7 @@ import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.Terminal;
 import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.trials.Folders;
 import dev.ordeal.trials.JavaErrors;
 import dev.ordeal.trials.Trial;
 import dev.ordeal.world.AtomicFile;
@@ -201,7 +202,7 @@ public final class ObserveCommand extends Subcommand {
       resultFiles.write(List.of(RunResult.of(result)), List.of());
       return ExitCode.of(result.judgement().outcome());
     } catch (UnsupportedProject refusal) {
-      ScratchFolder.delete(folder);
+      Folders.remove(folder);
       throw refusal;
     }
   }

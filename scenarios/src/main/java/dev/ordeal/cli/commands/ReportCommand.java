@@ -7,6 +7,7 @@ import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.results.JudgedRun;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.trials.Folders;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
@@ -96,7 +97,7 @@ public final class ReportCommand extends Subcommand {
       requireValidInput();
       generate(allure.get(), results, work);
     } finally {
-      ScratchFolder.delete(work);
+      Folders.remove(work);
     }
     out().println("Report: " + output);
     return ExitCode.HELD;

@@ -1,10 +1,9 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.trials.Folders;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 
 /**
  * A temporary folder that only this user can read. It is also removed if a signal ends the process.
@@ -23,20 +22,6 @@ final class ScratchFolder implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    try {
-      if (Files.exists(path)) {
-        delete(path);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not remove " + path, e);
-    }
-  }
-
-  static void delete(Path folder) throws IOException {
-    try (var files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    Folders.remove(path);
   }
 }

@@ -2,22 +2,29 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certificate.SignedDrillRecord;
 import dev.ordeal.certificate.StoredCertificate;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.certificate.VerificationKey;
 import dev.ordeal.certify.CertificationPage;
 import dev.ordeal.certify.CertifiedEvidence;
+import dev.ordeal.certify.CertifiedSettings;
 import dev.ordeal.certify.CertifiedState;
-import dev.ordeal.certify.ObjectiveChecks;
+import dev.ordeal.certify.CorrectedRules;
 import dev.ordeal.certify.SignedResults;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.output.ResultLines;
+import dev.ordeal.cli.results.JudgedRun;
+import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.trials.AgentChoice;
+import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.world.AtomicFile;
+import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -27,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,8 +49,8 @@ import picocli.CommandLine.Parameters;
           + " the runs again.",
       "Exit codes: 0 if it is genuine and up to date, and all promises were shown; 1 if it is"
           + " genuine and a promise was refuted; 2 if it was modified, is inconsistent or was"
-          + " signed with another key; 3 if it is out of date, a promise was not shown, evidence"
-          + " is missing, or no --key was given."
+          + " signed with another key; 3 if it is out of date, a promise was not shown, evidence or"
+          + " a certified file is missing, this release contradicts it, or no --key was given."
     })
 public final class VerifyCommand extends Subcommand {
   private final InstantSource clock;
@@ -73,6 +81,19 @@ public final class VerifyCommand extends Subcommand {
           "Also renders the signed data in the current page layout, to a new file. Useful for"
               + " certificates from older releases.")
   private @Nullable Path newPage;
+
+  @Option(
+      names = "--without-files",
+      description =
+          "For readers who have only the certificate: accepts that the certified files are not"
+              + " there.")
+  private boolean withoutFiles;
+
+  private final List<String> outOfDate = new ArrayList<>();
+  private final List<String> contradictions = new ArrayList<>();
+
+  /** What should have been compared, and could not be. */
+  private final List<String> unchecked = new ArrayList<>();
 
   /** For {@code docker/ordeal/run-beside-engine}, which then copies these files in. */
   @Option(
@@ -121,26 +142,61 @@ public final class VerifyCommand extends Subcommand {
       return ExitCode.HELD;
     }
     SignedResults results = SignedResults.of(certification, file);
-    CertifiedEvidence evidence =
-        CertifiedEvidence.of(certification, ObjectiveChecks.of(results.plan(), file), folder);
+    CertifiedEvidence evidence = CertifiedEvidence.of(certification, results.plan(), folder);
     errors.addAll(evidence.changes());
     requireValidInput();
-    List<String> outOfDate = new ArrayList<>(files.changes());
+    contradictions.addAll(evidence.contradictions());
+    if (!certification.hasCertainty()) {
+      contradictions.addAll(CorrectedRules.contradictions(certification, evidence.trials()));
+    }
+    if (!withoutFiles && !files.absent().isEmpty()) {
+      unchecked.add(
+          "files that are missing; verify the certificate in its original folder, or pass"
+              + " --without-files if you have only the certificate");
+    }
+    outOfDate.addAll(files.changes());
     if (certification.validUntil().isBefore(clock.instant())) {
       outOfDate.add(
           "the certificate expired on " + CertificateText.time(certification.validUntil()));
     }
-    Optional.ofNullable(recentRun)
-        .map(run -> CertifiedState.changes(certification, new RunFolder(run).read().run()))
-        .ifPresent(outOfDate::addAll);
+    if (recentRun != null) {
+      compare(certification, recentRun);
+    }
     printClaims(certification, results, evidence);
     if (newPage != null) {
       Files.createDirectories(newPage.toAbsolutePath().resolveSibling(""));
       AtomicFile.save(newPage, certificate.currentPage(results.derived().objectives()));
       new ResultLines(out()).line("new page", newPage.toString());
     }
-    printState(certificate, evidence, files, outOfDate);
-    return ExitCode.of(outcome(certification, evidence, outOfDate));
+    printState(certificate, evidence, files);
+    out().println(conclusion(certification, evidence, files));
+    return ExitCode.of(outcome(certification, evidence));
+  }
+
+  private void compare(Certification certification, Path run) throws IOException {
+    List<String> obstacles = new ArrayList<>();
+    Optional<JudgedRun> judged = JudgedRun.of(run, Optional.empty(), obstacles);
+    RunDescription description =
+        judged.map(JudgedRun::evidence).orElseGet(() -> new RunFolder(run).read()).run();
+    outOfDate.addAll(CertifiedSettings.changes(certification, description));
+    judged
+        .map(found ->
+            AgentChoice.under(
+                    Optional.of(RepeatCommand.agentWithTimes(description)),
+                    found.scenario(),
+                    new Problems())
+                .orElse(found.scenario()))
+        .flatMap(scenario -> CertifiedSettings.changes(certification, scenario.plan()))
+        .ifPresentOrElse(
+            outOfDate::addAll,
+            () ->
+                unchecked.add(
+                    "the settings of %s: %s"
+                        .formatted(
+                            run,
+                            obstacles.stream()
+                                .findFirst()
+                                .orElse("the certificate records none"))));
   }
 
   /** Never overwrites a file, since the originally signed page cannot be recreated. */
@@ -161,14 +217,14 @@ public final class VerifyCommand extends Subcommand {
         : VerificationKey.read(Path.of(key));
   }
 
-  private Outcome outcome(
-      Certification certification, CertifiedEvidence evidence, List<String> outOfDate) {
+  private Outcome outcome(Certification certification, CertifiedEvidence evidence) {
     if (key == null) {
       return Outcome.INCONCLUSIVE;
     }
     Outcome result = CertificationPage.outcome(certification.result());
     return outOfDate.isEmpty()
-            && evidence.contradictions().isEmpty()
+            && contradictions.isEmpty()
+            && unchecked.isEmpty()
             && evidence.deleted().isEmpty()
         ? result
         : result.worse(Outcome.INCONCLUSIVE);
@@ -196,19 +252,17 @@ public final class VerifyCommand extends Subcommand {
   }
 
   private void printState(
-      StoredCertificate certificate,
-      CertifiedEvidence evidence,
-      CertifiedState.Comparison files,
-      List<String> outOfDate) {
-    PrintWriter out = out();
-    var lines = new ResultLines(out);
+      StoredCertificate certificate, CertifiedEvidence evidence, CertifiedState.Comparison files) {
+    var lines = new ResultLines(out());
     lines.line("evidence", evidence.describe());
     evidence.deleted().forEach(run -> lines.line("missing", run.toString()));
-    evidence.contradictions().forEach(text -> lines.line("contradicts", text));
+    contradictions.forEach(text -> lines.line("contradicts", text));
     if (!files.absent().isEmpty()) {
       lines.line(
           "files", "not found, so not checked for changes: " + String.join(", ", files.absent()));
     }
+    Stream.concat(unchecked.stream(), files.notComparable().stream())
+        .forEach(text -> lines.line("not compared", text));
     if (certificate.hasPageOfOtherVersion()) {
       lines.line(
           "page",
@@ -217,23 +271,39 @@ public final class VerifyCommand extends Subcommand {
     }
     outOfDate.forEach(text -> lines.line("out of date", text));
     lines.line("signed", "with the key " + certificate.keyInside().fingerprint());
+  }
+
+  private String conclusion(
+      Certification certification, CertifiedEvidence evidence, CertifiedState.Comparison files) {
     if (key == null) {
-      out.println(
-          "Inconclusive: the signer was not verified, because anyone can embed a key in a"
-              + " certificate. Pass the key that the signer gave you with --key PUBLIC.");
-    } else if (!evidence.contradictions().isEmpty()) {
-      out.println("Genuine, but its evidence now contradicts it.");
-    } else if (!evidence.deleted().isEmpty()) {
-      out.println("Genuine, but some of its evidence is missing.");
-    } else if (!outOfDate.isEmpty()) {
-      out.println("Genuine, but out of date.");
-    } else {
-      out.println(
-          switch (certificate.certification().result()) {
-            case SHOWN -> "Genuine and up to date.";
-            case NOT_SHOWN -> "Genuine and up to date, but a promise was not shown (exit code 3).";
-            case REFUTED -> "Genuine and up to date, but a promise was refuted (exit code 1).";
-          });
+      return "Inconclusive: the signer was not verified, because anyone can embed a key in a"
+          + " certificate. Pass the key that the signer gave you with --key PUBLIC.";
     }
+    if (!contradictions.isEmpty()) {
+      return evidence.contradictions().isEmpty()
+          ? "Genuine, but the corrected rules of this release contradict it."
+          : "Genuine, but its evidence now contradicts it.";
+    }
+    if (!evidence.deleted().isEmpty()) {
+      return "Genuine, but some of its evidence is missing.";
+    }
+    if (!outOfDate.isEmpty()) {
+      return "Genuine, but out of date.";
+    }
+    if (!unchecked.isEmpty()) {
+      return "Genuine, but it is unknown whether it is up to date.";
+    }
+    String state = files.absent().isEmpty() ? "Genuine and up to date" : "Genuine and not expired";
+    return switch (certification.result()) {
+      case SHOWN ->
+          SafetyFinding.qualified(
+                  state,
+                  true,
+                  SafetyFinding.violations(
+                      SafetyFinding.withNumbers(certification, evidence.trials())))
+              + ".";
+      case NOT_SHOWN -> state + ", but a promise was not shown (exit code 3).";
+      case REFUTED -> state + ", but a promise was refuted (exit code 1).";
+    };
   }
 }

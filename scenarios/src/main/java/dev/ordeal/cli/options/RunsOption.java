@@ -23,8 +23,15 @@ public final class RunsOption {
     OutputFolder.problem("--runs", runs).ifPresent(errors::add);
   }
 
-  /** A new subfolder, named by the current time, {@code purpose} and {@code seed}. */
+  /**
+   * Creates a subfolder, named by the current time, {@code purpose} and {@code seed}. It is removed
+   * at the end if it stayed empty.
+   */
   public Path newFolder(String purpose, long seed) {
-    return runs.resolve(FolderName.of(RealWorld.of(seed).wallClock(), purpose + "-" + seed));
+    Path folder =
+        FolderName.create(
+            runs.resolve(FolderName.of(RealWorld.of(seed).wallClock(), purpose + "-" + seed)));
+    folder.toFile().deleteOnExit();
+    return folder;
   }
 }

@@ -164,7 +164,7 @@ public final class TrialOptions {
                     variant,
                     simulated ? Optional.of(delaysOfSet) : none,
                     problems)
-                .ifPresent(sets::add);
+                .ifPresent(set -> addOnce(set, sets));
           }
         }
       }
@@ -182,6 +182,21 @@ public final class TrialOptions {
     runs.check(errors);
     InputErrors.checkPositive("--count", count, errors);
     return sets;
+  }
+
+  /** The same seeds would be counted twice. */
+  private void addOnce(TrialSet set, List<TrialSet> sets) {
+    Path file = set.file().toAbsolutePath().normalize();
+    if (sets.stream()
+        .anyMatch(each ->
+            each.label().equals(set.label())
+                && each.file().toAbsolutePath().normalize().equals(file))) {
+      notes.add(
+          "%s under %s is named more than once, and runs once with each seed"
+              .formatted(set.name(), set.label()));
+    } else {
+      sets.add(set);
+    }
   }
 
   /** Checks with the container engine what Compose environments need, if nothing else is wrong. */

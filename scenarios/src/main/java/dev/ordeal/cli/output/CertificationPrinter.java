@@ -52,7 +52,15 @@ public final class CertificationPrinter {
           "  %s %s in %s: shown if at most %d trials miss it, refuted if %d do%n",
           promise.name(),
           promise.bound(),
-          promise.share().map(CertificationPrinter::percent).orElse("every trial"),
+          promise
+              .share()
+              .map(CertificationPrinter::percent)
+              .orElse(
+                  "every trial"
+                      + promise
+                          .scenario()
+                          .map(" of %s, as the scenario promises"::formatted)
+                          .orElse("")),
           limits.missesAllowed(),
           limits.missesRefuting());
     }
@@ -66,7 +74,7 @@ public final class CertificationPrinter {
    */
   public void printProgress(CertificationProgress progress, Instant now, Duration left) {
     for (String scenario : plan.scenarios()) {
-      for (PlannedPromise promise : plan.promises()) {
+      for (PlannedPromise promise : plan.promisesOf(scenario)) {
         TrialCount count = progress.count(scenario, promise);
         if (promise.share().isPresent() && count.total() > 0) {
           out.println("  so far: " + soFar(scenario, promise, count));
@@ -114,6 +122,29 @@ public final class CertificationPrinter {
               SafetyFinding.ofTrials(
                   trials.stream().map(StoredTrial::trial).toList(), plan.promiseNames()));
     }
+  }
+
+  /** Prints the promises that no further trial can save; returns whether there are any. */
+  public boolean printRefuted(CertificationProgress progress) {
+    for (String scenario : plan.scenarios()) {
+      for (PlannedPromise promise : plan.promisesOf(scenario)) {
+        if (progress.result(scenario, promise) == Certification.Result.REFUTED) {
+          TrialCount count = progress.count(scenario, promise);
+          new ResultLines(out)
+              .line(
+                  "refuted",
+                  "%s: %s %s; %d of %d trials missed it"
+                      .formatted(
+                          scenario,
+                          promise.name(),
+                          promise.bound(),
+                          count.misses(),
+                          count.total()));
+        }
+      }
+    }
+    out.flush();
+    return progress.result() == Certification.Result.REFUTED;
   }
 
   /** Prints the result of each promise. */

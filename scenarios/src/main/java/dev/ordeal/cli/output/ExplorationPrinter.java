@@ -58,11 +58,16 @@ public final class ExplorationPrinter {
       out.println("File: " + found.file());
       out.println("Repeat: " + found.command());
     }
+    boolean hasVerdict = state.runs() > state.unsaid();
     if (state.found().isEmpty()) {
-      out.println("No promise was broken.");
+      out.println(
+          hasVerdict ? "No promise was broken." : "Inconclusive: no schedule was judged in full.");
     }
     out.flush();
-    return state.found().isEmpty() ? ExitCode.HELD : ExitCode.BROKEN;
+    if (!state.found().isEmpty()) {
+      return ExitCode.BROKEN;
+    }
+    return hasVerdict ? ExitCode.HELD : ExitCode.INCONCLUSIVE;
   }
 
   /** Merged shards may have stopped at different seeds, so there is no last seed. */

@@ -7,7 +7,6 @@ import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.ObjectiveChecks;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
-import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Evidence;
@@ -22,7 +21,8 @@ import java.util.Optional;
 
 /**
  * The promises of the objective, for a run that was a trial of a certification. The scenario file
- * in its folder has the scenario's own promises, which the objective replaced.
+ * in its folder has the scenario's own promises, which the objective replaced unless they are about
+ * safety.
  *
  * @param scenario the run scenario with the promises of the objective
  * @param note explains this below the verdicts
@@ -40,7 +40,10 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
       CertificationPlan plan = CertificationState.readPlan(certification);
       Scenario scenario =
           original.withPromises(
-              ObjectiveChecks.of(plan, certification.resolve(RepeatCommand.CERTIFICATION))
+              ObjectiveChecks.of(
+                      plan,
+                      evidence.run().scenarioFile().replaceFirst("\\.ya?ml$", ""),
+                      certification.resolve(RepeatCommand.CERTIFICATION))
                   .promises());
       return Optional.of(
           new ObjectiveOfRun(
@@ -81,13 +84,8 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
 
   /** The safety facts of the run, whatever the objective promises. */
   RunSafety safety(Path run) {
-    boolean storyHeld =
-        judgement.verdicts().stream()
-            .anyMatch(each -> each.promise().equals("story") && each.outcome() == Outcome.PASS);
     return RunSafety.ofTrial(
-        KeptRuns.safety(run),
-        storyHeld,
-        judgement.verdicts().stream().map(Verdict::promise).toList());
+        KeptRuns.safety(run), true, judgement.verdicts().stream().map(Verdict::promise).toList());
   }
 
   private static String text(Check check) {

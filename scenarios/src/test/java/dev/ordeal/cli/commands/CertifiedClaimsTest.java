@@ -7,6 +7,8 @@ import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.SignedCertificate;
 import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.certificate.StoredCertificate;
+import dev.ordeal.certify.CertificationReport;
+import dev.ordeal.certify.CertificationState;
 import dev.ordeal.cli.Called;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.terminal.ExitCode;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +30,8 @@ class CertifiedClaimsTest {
   private static final String LOSS =
       "\\d+ acknowledged writes were lost in 5 of 5 trials, up to \\d+ in one \\(the objective does"
           + " not forbid it\\)";
+  private static final String CONTRADICTED =
+      "Genuine, but the corrected rules of this release contradict it.\n";
   private static final String REPLACED =
       "writes-out { at-most: 30s }, acknowledged-writes-lost { exactly: 0 }";
 
@@ -42,6 +47,12 @@ class CertifiedClaimsTest {
     return CertifiedSample.verify(certificate, folder.resolve("new.pub"));
   }
 
+  private void allowLoss() throws IOException {
+    Path scenario = folder.resolve("cut.yaml");
+    Files.writeString(
+        scenario, Files.readString(scenario).replaceFirst(" *acknowledged-writes-lost.*\n", ""));
+  }
+
   private static void assertRefused(Called called, String... words) {
     assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(called.error()).hasLineCount(1).contains(words);
@@ -50,22 +61,30 @@ class CertifiedClaimsTest {
   @Test
   void a_loss_that_the_objective_does_not_forbid_is_stated_and_changes_no_exit_code()
       throws IOException {
+    allowLoss();
     change(folder.resolve("goal.yaml"), "6.5s", "20s");
     change(folder.resolve("goal.yaml"), "misses-allowed: 1", "");
     Path state = folder.resolve("fresh");
     Called certified = sample.certify(state);
-    Path alone = Files.copy(state.resolve("certificate.html"), folder.resolve("alone.html"));
+    Path alone =
+        Files.copy(
+            state.resolve("certificate.html"),
+            Files.createDirectory(folder.resolve("mail")).resolve("alone.html"));
     String loss = LOSS.replace("5 of 5", "3 of 3");
     for (Called called : List.of(certified, verifyNew(alone))) {
       assertThat(called.exitCode()).as(called.error()).isZero();
       assertThat(called.output())
           .containsPattern("lost writes  " + loss)
-          .contains("split brain  none in 3 trials", "replaced     " + REPLACED, "(in simulation)");
+          .contains(
+              "split brain  none in 3 trials",
+              "replaced     writes-out { at-most: 30s }\n",
+              "(in simulation)")
+          .containsPattern(", but \\d+ acknowledged writes were lost\\.\n$");
     }
     String page = Files.readString(alone);
     assertThat(page.substring(page.indexOf("<header>"), page.indexOf("What was promised")))
         .containsPattern(loss)
-        .contains(REPLACED, "shown in simulation");
+        .contains("shown in simulation");
     assertThat(page.substring(0, page.indexOf("</header>")))
         .contains("shop: 3 nodes, asynchronous replication", "writes: 20/s");
 
@@ -76,17 +95,20 @@ class CertifiedClaimsTest {
   }
 
   @Test
-  void a_released_certificate_keeps_its_result_and_its_kept_runs_show_the_loss() {
+  void a_released_certificate_over_a_loss_that_its_scenario_bans_is_contradicted() {
     Called called = sample.verify();
-    assertThat(called.exitCode()).as(called.error()).isZero();
+
+    assertThat(called.exitCode()).as(called.error()).isEqualTo(ExitCode.INCONCLUSIVE.number());
     assertThat(called.output())
         .contains("shown        cut: writes-out at most 6.5 s", "replaced     " + REPLACED)
         .containsPattern(LOSS)
         .contains(
             "agent        Ordeal's reference agent (reference:5/1/2)",
             "environment  shop: 3 nodes, asynchronous replication",
-            "attempts     not recorded")
-        .endsWith("Genuine and up to date.\n");
+            "attempts     not recorded",
+            "contradicts  cut promises acknowledged-writes-lost { exactly: 0 }, which 5 of 5 trials"
+                + " broke")
+        .endsWith(CONTRADICTED);
   }
 
   @Test
@@ -99,13 +121,17 @@ class CertifiedClaimsTest {
   }
 
   @Test
-  void a_released_folder_is_signed_again_with_the_same_result() {
+  void a_released_folder_that_is_contradicted_is_not_signed_again() throws IOException {
+    Files.delete(sample.state().resolve("certificate.html"));
+
     Called called = sample.certify(sample.state());
-    assertThat(called.exitCode()).as(called.error()).isZero();
-    assertThat(called.output()).containsPattern(LOSS).doesNotContain("trials left");
-    Called verified = verifyNew(sample.state().resolve("certificate.html"));
-    assertThat(verified.exitCode()).as(verified.error()).isZero();
-    assertThat(verified.output()).doesNotContain("not checked for changes");
+
+    assertThat(called.exitCode()).as(called.error()).isEqualTo(ExitCode.INCONCLUSIVE.number());
+    assertThat(called.output())
+        .containsPattern(LOSS)
+        .contains("No certificate was written")
+        .doesNotContain("trials left");
+    assertThat(sample.state().resolve("certificate.html")).doesNotExist();
   }
 
   @ParameterizedTest
@@ -116,13 +142,13 @@ class CertifiedClaimsTest {
     "fast-failover, 0, lost writes  none in 59 trials",
     "server-crash, 0, lost writes  none in 59 trials",
     "patroni-power-loss, 0, independence not rejected",
-    "switchover, 0, lost writes  none in 59 trials",
-    "switchover, 0, independence rejected for writes-out in switchover-under-load:"
+    "switchover, 3, lost writes  none in 59 trials",
+    "switchover, 3, independence rejected for writes-out in switchover-under-load:"
         + " successive trials have a rank correlation of 0.63",
     "patroni-power-loss-within-5s, 1, split brain  not recorded"
   })
   void released_certificates_keep_their_results(String name, int exitCode, String line) {
-    Called called = CertifiedSample.verifyReleased(name);
+    Called called = CertifiedSample.verifyReleased(name, "--without-files");
     assertThat(called.exitCode()).as(called.error() + called.output()).isEqualTo(exitCode);
     assertThat(called.output()).contains(line);
   }
@@ -151,7 +177,7 @@ class CertifiedClaimsTest {
     assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
     assertThat(called.output())
         .contains("missing      " + sample.run(4), "not recorded in 1 of 5 trials")
-        .endsWith("some of its evidence is missing.\n");
+        .endsWith(CONTRADICTED);
   }
 
   @Test
@@ -224,8 +250,10 @@ class CertifiedClaimsTest {
     Files.write(file, lines);
     assertThat(sample.certify(sample.state()).output())
         .contains("4 of 5 planned trials", "omitted      1 of the planned trials");
-    assertThat(sample.state().resolve("certificate.html"))
-        .content()
+    Certification certification =
+        CertificationReport.of(
+            CertificationState.read(sample.state()), sample.state(), Optional.empty());
+    assertThat(SignedCertificate.of(certification, SigningKey.at(folder.resolve("new.pem"))).page())
         .contains("<dt>missing trials</dt>");
   }
 
@@ -285,7 +313,7 @@ class CertifiedClaimsTest {
     Path scenario = folder.resolve("cut.yaml");
     String text = Files.readString(scenario);
     Files.writeString(scenario, text, StandardCharsets.UTF_16);
-    assertThat(sample.verify().output()).endsWith("Genuine and up to date.\n");
+    assertThat(sample.verify().output()).doesNotContain("out of date");
     Files.writeString(scenario, text.replace("wait: 2s", "wait: 3s"), StandardCharsets.UTF_16);
     assertThat(sample.verify().output())
         .contains("cut.yaml:1:1: the file has changed since certification");
@@ -305,6 +333,7 @@ class CertifiedClaimsTest {
               server node2 node2:5432 check port 8008
               server node3 node3:5432 check port 8008
             """);
+    allowLoss();
     change(folder.resolve("shop.yaml"), "fall: 2", "configuration-file: haproxy.cfg");
     change(folder.resolve("goal.yaml"), "6.5s", "20s");
     change(folder.resolve("goal.yaml"), "misses-allowed: 1", "");
@@ -330,6 +359,7 @@ class CertifiedClaimsTest {
   @Test
   void an_inconclusive_verdict_is_not_contradicted_by_its_figure() throws IOException {
     change(folder.resolve("cut.yaml"), "writers: 1", "writers: 1, long-sessions: 1");
+    allowLoss();
     change(folder.resolve("cut.yaml"), "power-off: leader", "wait: 1s");
     change(folder.resolve("cut.yaml"), "- expect: { leader: another-node }\n    within: 40s", "");
     change(folder.resolve("goal.yaml"), "writes-out: { at-most", "old-sessions-closed: { within");

@@ -330,4 +330,14 @@ class CertifyCommandTest {
     assertThat(judged.error()).isEmpty();
     assertThat(judged.exitCode()).isZero();
   }
+
+  @Test
+  void a_shard_that_refutes_a_promise_fails() throws IOException {
+    writeObjective("1ms");
+
+    Called called = certify("--folder", state + "", "--seed", "5", "--shard", "1/2");
+
+    assertThat(called.exitCode()).isEqualTo(ExitCode.BROKEN.number());
+    assertThat(called.output()).containsPattern("refuted +crash: writes-out at most 1 ms");
+  }
 }

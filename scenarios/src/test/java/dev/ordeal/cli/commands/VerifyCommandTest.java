@@ -330,7 +330,9 @@ class VerifyCommandTest {
   @Test
   void a_run_of_today_shows_other_versions_and_settings() throws IOException {
     Path page = certificate();
-    assertThat(verify(page, "--run", run.toString()).exitCode()).isZero();
+    assertThat(verify(page, "--run", run.toString()).output())
+        .contains("the certificate records none")
+        .doesNotContain("out of date");
     Path today = folder.resolve("today");
     Files.createDirectories(today);
     Files.copy(run.resolve("run.json"), today.resolve("run.json"));
@@ -350,9 +352,34 @@ class VerifyCommandTest {
     Path page = certificate();
     Path elsewhere = Files.createDirectories(folder.resolve("mail")).resolve("page.html");
     Files.copy(page, elsewhere);
-    Called called = verify(elsewhere);
+    Called called = verify(elsewhere, "--without-files");
+
     assertThat(called.exitCode()).isZero();
-    assertThat(called.output()).contains("not found next to the certificate (run folders kept: 1)");
+    assertThat(called.output())
+        .contains("not found next to the certificate (run folders kept: 1)")
+        .endsWith("Genuine and not expired.\n");
+  }
+
+  @Test
+  void a_file_that_was_moved_is_not_taken_for_unchanged() throws IOException {
+    Path page = certificate();
+    Files.move(folder.resolve("crash.yaml"), folder.resolve("moved.yaml"));
+
+    Called called = verify(page);
+
+    assertThat(called.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE.number());
+    assertThat(called.output())
+        .contains("not checked for changes: crash.yaml")
+        .endsWith("Genuine, but it is unknown whether it is up to date.\n");
+  }
+
+  @Test
+  void deleted_evidence_is_told() throws IOException {
+    Path page = certificate();
+    Files.writeString(folder.resolve("certification.json"), "");
+    Files.move(run, folder.resolve("moved"));
+
+    assertThat(verify(page).output()).endsWith("some of its evidence is missing.\n");
   }
 
   @Test

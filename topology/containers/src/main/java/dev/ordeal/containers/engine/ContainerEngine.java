@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import org.testcontainers.DockerClientFactory;
@@ -234,6 +235,12 @@ public final class ContainerEngine {
             versions.put(name.substring("dev.ordeal.version.".length()), value);
           }
         });
+      }
+      if (labels != null && image.equals("ordeal/toxiproxy:local")) {
+        // All images of docker/setup have this hash of their files. Unlike a digest, it is the same
+        // on every machine.
+        Optional.ofNullable(labels.get("dev.ordeal.inputs"))
+            .ifPresent(hash -> versions.put("image inputs of docker/setup", hash));
       }
       versions.put("image " + image, String.valueOf(inspected.getId()));
       return versions;

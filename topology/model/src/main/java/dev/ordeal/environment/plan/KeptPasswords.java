@@ -14,6 +14,11 @@ public final class KeptPasswords {
 
   private KeptPasswords() {}
 
+  /** Whether {@link #removedFrom} has left something out of {@code kept}. */
+  public static boolean wereRemovedFrom(String kept) {
+    return kept.startsWith(HEADING) || kept.startsWith(WITHOUT_COMMANDS);
+  }
+
   /**
    * The same text if it has no password. Else the file is written again with empty passwords, and
    * without comments and anchors, which could repeat them.

@@ -1,4 +1,4 @@
-package dev.ordeal.cli;
+package dev.ordeal.trials;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,9 +19,9 @@ class FailureTextTest {
   @Test
   void unexpected_errors_have_their_code_location() {
     assertThat(FailureText.of(new StackOverflowError()))
-        .startsWith("Java stack overflow (at dev.ordeal.cli.FailureTextTest");
+        .startsWith("Java stack overflow (at dev.ordeal.trials.FailureTextTest");
     assertThat(FailureText.of(new NullPointerException()))
-        .startsWith("java.lang.NullPointerException (at dev.ordeal.cli.FailureTextTest");
+        .startsWith("java.lang.NullPointerException (at dev.ordeal.trials.FailureTextTest");
     assertThat(FailureText.of(new IllegalStateException("said"))).isEqualTo("said");
   }
 }

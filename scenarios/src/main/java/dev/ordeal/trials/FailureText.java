@@ -1,19 +1,28 @@
-package dev.ordeal.cli;
+package dev.ordeal.trials;
 
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.Optional;
 
 /** Describes for users why Ordeal itself failed. */
-final class FailureText {
+public final class FailureText {
   private FailureText() {}
 
-  static String of(Throwable failure) {
+  /** One line, with the reason that the operating system gave for an error of a file. */
+
+  /** One line, with the reason that the operating system gave for an error of a file. */
+  public static String of(Throwable failure) {
+    Optional<FullDisk> full = FullDisk.in(failure);
+    if (full.isPresent()) {
+      return message(full.get());
+    }
     Throwable outer = failure;
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof FileSystemException) {
-        return cause == failure ? message(cause) : message(outer) + ": " + message(cause);
+    for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
+      if (cause instanceof FileSystemException || outer instanceof UncheckedIOException) {
+        return message(outer) + ": " + message(cause);
       }
       outer = cause;
     }
