@@ -40,7 +40,7 @@ final class ApplicationForm {
               Set.of("GET", "POST", "PUT", "PATCH", "DELETE")::contains,
               "unsupported method",
               "use GET, POST, PUT, PATCH or DELETE"),
-          "The method.");
+          "The method; by default POST with `read-back`, otherwise GET.");
   private static final Field<String> REQUEST_PATH =
       Field.required("path", PATH, "The path and query.");
   private static final Field<SortedMap<String, String>> HEADERS =
@@ -61,7 +61,7 @@ final class ApplicationForm {
       Form.of("`request`", METHOD, REQUEST_PATH, HEADERS, BODY)
           .map(values ->
               new HttpApplication.Request(
-                  values.get(METHOD, "GET"),
+                  values.get(METHOD, ""),
                   values.need(REQUEST_PATH),
                   values.get(HEADERS, new TreeMap<>()),
                   values.get(BODY, "")));
@@ -172,6 +172,11 @@ final class ApplicationForm {
                 values.keyOf(field),
                 "`" + field.name() + "` needs `image` or `service`",
                 "add one of them; code from a JUnit test needs only `rate`"));
+    if (values.has(READ_BACK)
+        && values.get(REQUEST).filter(request -> !hasNumber(request)).isPresent()) {
+      problems.note(
+          "the application's writes are not counted: `read-back` needs ${NUMBER} in the request");
+    }
     return problems.size() == before;
   }
 
@@ -191,8 +196,19 @@ final class ApplicationForm {
                 found,
                 values.need(PORT),
                 values.get(READY),
-                values.need(REQUEST),
-                values.get(READ_BACK))));
+                request(values),
+                values.get(READ_BACK).filter(_ -> hasNumber(values.need(REQUEST))))));
+  }
+
+  /** HTTP clients may repeat a GET by themselves, so calls that are counted use POST by default. */
+  private static HttpApplication.Request request(Values values) {
+    HttpApplication.Request written = values.need(REQUEST);
+    String usual = values.has(READ_BACK) ? "POST" : "GET";
+    return new HttpApplication.Request(
+        written.method().isEmpty() ? usual : written.method(),
+        written.path(),
+        written.headers(),
+        written.body());
   }
 
   /** Checks the application against the promises. */
@@ -215,7 +231,12 @@ final class ApplicationForm {
         continue;
       }
       String name = "`" + field.name() + "`";
-      if (application.readBack().isEmpty()) {
+      if (!hasNumber(application.request())) {
+        problems.add(
+            promises.keyOf(field),
+            name + " needs the number of each call in the request",
+            "put ${NUMBER} into its `path`, `headers` or `body`");
+      } else if (application.readBack().isEmpty()) {
         problems.add(
             promises.keyOf(field),
             name + " needs `read-back` in the application",
@@ -225,11 +246,6 @@ final class ApplicationForm {
             promises.keyOf(field),
             name + " cannot count GET requests, which may be repeated",
             "set `method: POST` in the request");
-      } else if (!hasNumber(application.request())) {
-        problems.add(
-            promises.keyOf(field),
-            name + " needs the number of each call in the request",
-            "put ${NUMBER} into its `path`, `headers` or `body`");
       }
     }
   }

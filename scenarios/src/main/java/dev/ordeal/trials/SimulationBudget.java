@@ -9,8 +9,8 @@ import dev.ordeal.yaml.Problems;
 import java.time.Duration;
 
 /**
- * How long a scenario may last in simulation. Virtual time costs nothing, but the evidence is
- * judged in memory, so the limit follows from the number of events per second.
+ * How long a scenario may last in simulation. Virtual time costs nothing, but {@code explore} keeps
+ * the evidence in memory, so the limit follows from the number of events per second.
  */
 record SimulationBudget(Scenario scenario) {
   private static final long MOST_EVENTS = 5_000_000;

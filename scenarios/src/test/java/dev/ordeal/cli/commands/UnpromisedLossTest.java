@@ -61,7 +61,7 @@ class UnpromisedLossTest {
               "split brain  none",
               "not tested   real servers",
               "| promise",
-              "Every promise " + BUT);
+              "Every promise held, but 340 acknowledged writes were lost");
     }
     assertThat(run.resolve("page.html"))
         .content()
