@@ -85,13 +85,13 @@ public record ClientsServedAgain(Duration within) implements Check {
           last.sinceNs,
           last.event.atNs());
     }
-    if (!waits.isEmpty()) {
-      // A client notices the loss only at its next query, so later waits say nothing about the
-      // healing.
-      OutageAtHealing.explain(run, waits.getFirst().sinceNs, waits.getFirst().event.atNs())
-          .map(CheckText::sentence)
-          .ifPresent(findings::gap);
-    }
+    // A client notices the loss only at its next query, so the first one after each fault counts.
+    events.stream()
+        .collect(Collectors.toMap(each -> since(run, each), Event::atNs, Math::min, TreeMap::new))
+        .forEach((faultNs, servedNs) ->
+            OutageAtHealing.explain(run, faultNs, servedNs)
+                .map(CheckText::sentence)
+                .ifPresent(findings::gap));
     findings.figure("interrupted clients", waits.size(), "1");
     if (unserved > 0) {
       findings.gap(unserved + " clients were still waiting when the run ended");

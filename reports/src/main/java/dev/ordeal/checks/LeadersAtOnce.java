@@ -156,7 +156,9 @@ public record LeadersAtOnce(int atMost) implements Check {
         boolean isTakenBack =
             i > 1
                 && isRestored(run, i - 1)
-                && run.leaders().lastUpTo(changes.get(i - 2).atNs()).map(Span::node).equals(after);
+                && run.leaders().lastUpTo(changes.get(i - 2).atNs()).map(Span::node).equals(after)
+                && (changes.get(i - 2).leader().isPresent()
+                    || commitsDuring(run, after.get(), term));
         if (!isRestored(run, i) && !isTakenBack) {
           judgeDirectHandover(run, term, after.get(), findings);
         }
@@ -166,6 +168,12 @@ public record LeadersAtOnce(int atMost) implements Check {
                 .formatted(after.get(), DurationText.seconds(changes.get(i).atNs())));
       }
     }
+  }
+
+  /** A leader in failsafe mode goes on committing after its key has expired. */
+  private static boolean commitsDuring(Run run, String node, Span term) {
+    return run.commits(term.fromNs() - Findings.MAX_SILENCE_NS, term.toNs()).stream()
+        .anyMatch(commit -> commit.node().equals(node));
   }
 
   /** Whether the change with this index is the first since the store was restored. */

@@ -38,6 +38,17 @@ class ClientsServedAgainTest {
   }
 
   @Test
+  void a_shorter_wait_that_only_the_final_healing_ended_is_not_hidden_by_a_longer_one() {
+    EvidenceBuilder run =
+        counted(3, 3)
+            .fault(14_500, 15_000, 2, "kill", "proxy")
+            .add(interrupted(1, 9_000, 14_000, true))
+            .add(interrupted(1, 14_200, 16_000, true));
+
+    Runs.cannotSay(FIVE_SECONDS, run, "only after the last step");
+  }
+
+  @Test
   void one_late_client_breaks_it() {
     Runs.fails(
         FIVE_SECONDS, counted(3, 3).add(interrupted(1, 9_000, 15_100, true)), "1 of 1", "5.1 s");

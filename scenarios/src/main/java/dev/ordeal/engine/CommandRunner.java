@@ -184,7 +184,8 @@ final class CommandRunner {
         return compare(command.poll().orElseThrow());
       }
       if (inBackground) {
-        group.spawn("command on " + member, () -> follow(command));
+        long sinceNs = run.nowNs();
+        group.spawn("command on " + member, () -> follow(command, sinceNs));
         return StepResult.met();
       }
       return new StepResult.Missed(
@@ -195,8 +196,7 @@ final class CommandRunner {
     }
 
     /** A command may be meant to die with its member or with the leader, and then has no result. */
-    private void follow(StartedCommand command) {
-      long sinceNs = run.nowNs();
+    private void follow(StartedCommand command, long sinceNs) {
       Command.Result ended =
           command.await(
               action.limit().map(time -> time.minus(FIRST_FAILURE)).orElse(Duration.ofDays(365)));

@@ -9,6 +9,8 @@ import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Scalars;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The safety promises that a scenario makes unless it sets its own bounds, or allows the harm. */
 public final class DefaultPromises {
@@ -31,15 +33,23 @@ public final class DefaultPromises {
 
   /**
    * @param own the promises in the file
+   * @param expected the promises for which the file expects an outcome, which must have a verdict
    */
   static List<Check> of(
-      EnvironmentPlan plan, WorkloadPlan workload, List<Harm> allowed, List<Check> own) {
+      EnvironmentPlan plan,
+      WorkloadPlan workload,
+      List<Step> steps,
+      List<Harm> allowed,
+      List<Check> own,
+      List<String> expected) {
     List<Check> defaults = new ArrayList<>();
     if (!allowed.contains(Harm.SPLIT_BRAIN)
         && plan.existing().filter(cluster -> cluster.members().isEmpty()).isEmpty()) {
       defaults.add(ONE_PRIMARY);
     }
-    if (!allowed.contains(Harm.LOST_WRITES) && plan.offers(Capability.SYNCHRONOUS_MODE)) {
+    if (!allowed.contains(Harm.LOST_WRITES)
+        && (plan.offers(Capability.SYNCHRONOUS_MODE)
+            || steps.stream().anyMatch(DefaultPromises::beginsSynchronousMode))) {
       if (workload.writesPerSecond() > 0) {
         defaults.add(NO_LOSS);
       }
@@ -50,9 +60,20 @@ public final class DefaultPromises {
         defaults.add(NO_APPLICATION_LOSS);
       }
     }
+    Stream.of(ONE_PRIMARY, NO_LOSS, NO_APPLICATION_LOSS)
+        .filter(check -> expected.contains(check.promise()) && !defaults.contains(check))
+        .toList()
+        .forEach(defaults::add);
     defaults.removeIf(
         check -> own.stream().anyMatch(each -> each.promise().equals(check.promise())));
     return defaults;
+  }
+
+  private static boolean beginsSynchronousMode(Step step) {
+    return ConfiguredSetting.of(step.action())
+        .anyMatch(setting ->
+            setting.path().equals("synchronous_mode")
+                && Set.of("on", "true", "yes", "1", "quorum").contains(setting.value()));
   }
 
   /** The word under {@code allow} that withdraws the default promise. */

@@ -197,8 +197,15 @@ public final class ScenarioReader {
     EnvironmentPlan needed = plan.withAgentsReplaceableBy(later);
     WorkloadPlan workload = workload(values.need(WORKLOAD), plan.takesReads());
     List<Check> own = promises(values.need(PROMISES), plan, needs);
+    SortedMap<String, Expected> expected = expected(values.get(EXPECTED, new TreeMap<>()));
+    List<String> named =
+        expected.values().stream()
+            .flatMap(each -> Stream.of(each.breaks(), each.inconclusive()))
+            .flatMap(List::stream)
+            .toList();
     List<Check> defaults =
-        DefaultPromises.of(plan, workload, values.get(ScenarioForm.ALLOW, List.of()), own);
+        DefaultPromises.of(
+            plan, workload, steps, values.get(ScenarioForm.ALLOW, List.of()), own, named);
     return new Scenario(
         values.position(),
         text,
@@ -215,7 +222,7 @@ public final class ScenarioReader {
         values.get(SENSORS_OFF, List.of()).stream().map(Located::value).toList(),
         steps,
         Stream.concat(own.stream(), defaults.stream()).toList(),
-        expected(values.get(EXPECTED, new TreeMap<>())),
+        expected,
         values.get(ScenarioForm.FIRST_LEADER).map(name -> new NodeName(plan.meantBy(name))),
         needs,
         defaults.stream().map(Check::promise).toList());

@@ -18,6 +18,7 @@ public final class SignalHandler implements AutoCloseable {
   private static final String CLEANING = "interrupted; healing faults and removing the environment";
 
   private static final long EXIT_CODE_LIMIT_SECONDS = 10;
+  private static final long AFTER_WORK_LIMIT_SECONDS = 2;
 
   /** Present in the command line, but not in a process that runs tests. */
   private static volatile Optional<CompletableFuture<ExitCode>> exitCode = Optional.empty();
@@ -85,6 +86,13 @@ public final class SignalHandler implements AutoCloseable {
   }
 
   private void interrupt(Runnable requestEnd, Runnable removeAll) {
+    if (ended.getCount() == 0) {
+      // Either the command has ended by itself, or the signal came while it wrote its results.
+      if (exitCode.filter(code -> !code.isDone()).isPresent()) {
+        keepExitCode(AFTER_WORK_LIMIT_SECONDS);
+      }
+      return;
+    }
     if (Terminal.isAttached()) {
       // The current line may show ^C or a status line.
       System.err.println();
@@ -105,20 +113,27 @@ public final class SignalHandler implements AutoCloseable {
     }
     removeAll.run();
     if (limitSeconds > 0) {
-      exitCode
-          .map(code ->
-              code.completeOnTimeout(
-                      ExitCode.COULD_NOT_RUN, EXIT_CODE_LIMIT_SECONDS, TimeUnit.SECONDS)
-                  .join())
-          .filter(code -> isRegularEnd || code == ExitCode.BROKEN)
-          // During a shutdown, nothing else can replace the code of the signal.
-          .ifPresent(code -> Runtime.getRuntime().halt(code.number()));
+      keepExitCode(EXIT_CODE_LIMIT_SECONDS);
     }
+  }
+
+  private void keepExitCode(long waitSeconds) {
+    exitCode
+        .map(code ->
+            code.copy()
+                .completeOnTimeout(ExitCode.COULD_NOT_RUN, waitSeconds, TimeUnit.SECONDS)
+                .join())
+        .filter(code -> isRegularEnd || code == ExitCode.BROKEN)
+        // During a shutdown, nothing else can replace the code of the signal.
+        .ifPresent(code -> Runtime.getRuntime().halt(code.number()));
   }
 
   @Override
   public void close() {
     ended.countDown();
+    if (exitCode.isPresent()) {
+      return;
+    }
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException shuttingDown) {

@@ -8,6 +8,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,20 @@ class DefaultSafetyTest {
         .isEqualTo(Outcome.FAIL);
     assertThat(scenario("three-nodes", TWO_PRIMARIES + "allow: split-brain").promisedByDefault())
         .isEmpty();
+  }
+
+  @Test
+  void no_loss_is_also_promised_if_a_step_turns_synchronous_mode_on_or_a_loss_is_expected() {
+    String promises = "promises: { leaders-at-once: { at-most: 1 } }\n";
+
+    for (String rest :
+        List.of(
+            "steps: [reconfigure: { synchronous_mode: true }]",
+            "steps: [wait: 1s]\n"
+                + "expected: { any: { breaks: acknowledged-writes-lost, because: so } }")) {
+      assertThat(scenario("three-nodes", promises + rest).promisedByDefault())
+          .containsExactly("acknowledged-writes-lost");
+    }
   }
 
   @Test

@@ -79,13 +79,14 @@ final class CertificationSession {
           System.err.println(
               "ordeal: waiting for the current trial to finish, because its result counts");
         };
-    try (var series =
-            TrialSeries.withoutPages(
-                state.evidence(), state.plan().firstSeed(), state.plan().hasSameCluster());
-        var _ =
+    var series =
+        TrialSeries.withoutPages(
+            state.evidence(), state.plan().firstSeed(), state.plan().hasSameCluster());
+    try (var _ =
             SignalHandler.install(
                 state.plan().world().equals(ExistingPlan.WORLD) ? () -> cutOff(series) : requestEnd,
-                () -> abandon(series))) {
+                () -> abandon(series));
+        series) {
       return runTrials(series, isEnding);
     }
   }

@@ -67,8 +67,9 @@ record TrialOrder(List<NextTrial> trials) {
     var lines = new TrialLines(out, trials.size());
     var times = new PhaseTimes();
     World world = RealWorld.of(first);
-    try (var series = new TrialSeries(folder, first, options.isSameCluster());
-        var _ = SignalHandler.install(series::interrupt, series::close)) {
+    var series = new TrialSeries(folder, first, options.isSameCluster());
+    try (var _ = SignalHandler.install(series::interrupt, series::close);
+        series) {
       for (NextTrial next : trials) {
         if (!series.isInterrupted() && !series.isStopped()) {
           lines.printStart(next.set(), next.seed());
