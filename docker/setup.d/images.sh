@@ -35,7 +35,7 @@ build() {
     read -ra parents <<<"$2"
     read -ra files <<<"$3"
     shift 3
-    if [[ ${parents[0]} == ordeal/base:local ]] && ! docker image inspect "${parents[@]}" >/dev/null 2>&1; then ./setup; fi
+    if [[ ${parents[0]} == ordeal/base:local ]] && ! docker image inspect "${parents[@]}" >/dev/null 2>&1; then ./setup --images-only; fi
     # By their layers: docker/setup relabels all its images when one of them changes.
     wanted=$({ docker image inspect --format '{{.RootFS.Layers}}' "${parents[@]}" && echo "$*" && cat "${files[@]}"; } | hash_of)
     ! is_current "$image" "$wanted" || return 0

@@ -11,6 +11,24 @@ as_root() {
     fi
 }
 
+permitted=
+
+# require_permission CHANGE…: fails unless the mode of docker/setup, or the user, allows these changes to the
+# machine. One answer covers the whole setup.
+require_permission() {
+    local list answer=
+    (($# > 0)) && [[ -z $permitted ]] || return 0
+    printf -v list '%s, ' "$@"
+    list=${list%, }
+    if [[ $mode == --images-only ]]; then
+        die "Ordeal needs to $list, which it does only on request; run $here/setup"
+    elif [[ $mode == --ask && -t 0 && -t 2 ]]; then
+        read -r -t 600 -p "Ordeal needs to $list, as root. Continue? [y/N] " answer || echo >&2
+        [[ $answer == [yY] || $answer == [yY][eE][sS] ]] || die "not permitted to $list; do that yourself, or run $here/setup"
+    fi
+    permitted=1
+}
+
 lists_updated=
 
 # Runs once, before the first query: a new machine or container has no package lists.
@@ -33,6 +51,7 @@ install_packages() {
     (($# > 0)) || return 0
     command -v apt-get >/dev/null || die "cannot install packages without apt-get; install these yourself: $*"
     [[ $EUID == 0 ]] || command -v sudo >/dev/null || die "cannot install packages without root or sudo; install these yourself: $*"
+    require_permission "install $*"
     update_lists
     step "apt-$1" "installed $*" apt_install "$@"
 }

@@ -20,6 +20,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The key that signs certificates: a file of the user's, with the public key next to it. The
@@ -30,11 +31,15 @@ public final class SigningKey {
       EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
   private static final String FOLDER_MODE = "rwx------";
 
-  private final PrivateKey key;
+  private final UnaryOperator<byte[]> signer;
   private final VerificationKey publicKey;
 
   private SigningKey(PrivateKey key, VerificationKey publicKey) {
-    this.key = key;
+    this(message -> sign(key, message), publicKey);
+  }
+
+  private SigningKey(UnaryOperator<byte[]> signer, VerificationKey publicKey) {
+    this.signer = signer;
     this.publicKey = publicKey;
   }
 
@@ -56,6 +61,11 @@ public final class SigningKey {
    *     a run folder or a repository
    */
   public static SigningKey at(Path file) {
+    // Set in the container of docker/ordeal/run-beside-engine, which gets no private key.
+    String program = System.getenv("ORDEAL_SIGNER");
+    if (program != null) {
+      return of(new OutsideSigner(program, file));
+    }
     try {
       return Files.exists(file) ? read(file) : create(file);
     } catch (IOException error) {
@@ -67,6 +77,10 @@ public final class SigningKey {
               + " -algorithm ed25519`",
           error);
     }
+  }
+
+  static SigningKey of(OutsideSigner outside) {
+    return new SigningKey(outside::sign, outside.publicKey());
   }
 
   private static SigningKey create(Path file) throws IOException, GeneralSecurityException {
@@ -142,6 +156,10 @@ public final class SigningKey {
   }
 
   byte[] sign(byte[] message) {
+    return signer.apply(message);
+  }
+
+  private static byte[] sign(PrivateKey key, byte[] message) {
     try {
       Signature signature = Signature.getInstance(VerificationKey.ALGORITHM);
       signature.initSign(key);

@@ -177,7 +177,7 @@ class BesideEngineIT {
   }
 
   @Test
-  void nothing_is_left_of_a_run_whose_caller_was_killed() throws Exception {
+  void only_the_evidence_is_left_of_a_run_whose_caller_was_killed() throws Exception {
     Files.copy(
         HOME.resolve("topology/environments/three-nodes.yaml"), folder.resolve("orphan.yaml"));
     String scenario = HOME.resolve("scenarios/library/server-crashes.yaml").toString();
@@ -197,6 +197,12 @@ class BesideEngineIT {
           assertThat(ofOrphan("volume", "ls")).isEmpty();
           assertThat(containers()).isEmpty();
         });
+    assertThat(start(folder.resolve("next"), "list").waitFor()).isZero();
+    assertThat(folder.resolve("next")).content().contains("fetched the output");
+    assertThat(folder.resolve("runs")).isDirectoryRecursivelyContaining("glob:**/events.jsonl");
+    assertThat(
+            docker(new String[] {"volume", "ls", "-q"}, "--filter", "label=dev.ordeal.output-for"))
+        .isEmpty();
   }
 
   /** What the engine lists of the environment that only one test has. */

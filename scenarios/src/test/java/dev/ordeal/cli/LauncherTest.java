@@ -161,4 +161,43 @@ class LauncherTest {
     assertThat(launched("list", Map.of("ORDEAL_WHERE", "moon")))
         .isEqualTo("ordeal: invalid value 'moon' for ORDEAL_WHERE; expected here or engine");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "postgresql://app:made\"u\\p@db/shop",
+        "jdbc:postgresql://db/shop?password=made#up"
+      })
+  void a_password_reaches_ordeal_but_not_the_process_list(String url) throws Exception {
+    writeProgram(
+        "docker/find-jdk", "cat /proc/$PPID/cmdline >>$LISTED; echo " + home.resolve("jdk"));
+    writeProgram(
+        "jdk/bin/java",
+        "cat /proc/$$/cmdline /proc/$$/environ >>$LISTED; last=${*: -1}; cat \"${last#@}\"");
+    Path listed = home.resolve("listed");
+    String given = launched("observe " + url + " --for 5m", Map.of("LISTED", listed.toString()));
+    assertThat(listed).content().contains("observe").doesNotContain("made");
+    String file = "@" + Files.writeString(home.resolve("arguments"), given);
+    assertThat(Ordeal.commandLine().parseArgs("observe", file).expandedArgs())
+        .containsExactly("observe", url, "--for", "5m");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "doctor",
+        "calibrate --from runs",
+        RUN + " --world Simulated",
+        "run --version",
+        "run HOME/drill.yaml",
+        RUN + " --environment HOME/environments/shop.yaml"
+      })
+  void a_command_that_needs_no_engine_sets_none_up(String arguments) throws Exception {
+    writeProgram("docker/setup", "[ \"${1:-}\" != --look ] && echo \"setup $*\"");
+    writeProgram("environments/shop.yaml", "existing: {}");
+    Files.writeString(home.resolve("drill.yaml"), "environment: 'shop' # ours\n");
+    Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
+    assertThat(launched(arguments.replace("HOME", home.toString()), here)).isEqualTo(HERE);
+    assertThat(launched(RUN, here)).startsWith("setup --ask");
+  }
 }

@@ -77,9 +77,26 @@ class NeededFilesTest {
   }
 
   @Test
-  void a_file_comes_with_what_lies_beside_it() throws Exception {
-    assertThat(packed("run", "tests/one.yaml", "--seed", "3"))
-        .containsExactly("tests/environments/mine.yaml", "tests/one.yaml");
+  void a_file_comes_with_what_it_refers_to_and_nothing_else() throws Exception {
+    assertThat(packed("run", "tests/one.yaml", "--seed", "3")).containsExactly("tests/one.yaml");
+    Files.writeString(
+        project.resolve("tests/one.yaml"), "environment: mine # id_rsa\nworkload: { path: / }\n");
+    Files.writeString(
+        project.resolve("tests/environments/mine.yaml"),
+        "based-on: ../one.yaml\n"
+            + "data: { file: my shop.dump }\n"
+            + "files:\n"
+            + "  - '../../unrelated/data'\n");
+    for (String file :
+        List.of("id_rsa", "environment", "environments/my shop.dump", "environments/id_rsa")) {
+      Files.writeString(project.resolve("tests/" + file), file);
+    }
+    assertThat(packed("run", "tests/one.yaml"))
+        .containsExactlyInAnyOrder(
+            "tests/environments/mine.yaml",
+            "tests/environments/my shop.dump",
+            "tests/one.yaml",
+            "unrelated/data");
   }
 
   @Test
@@ -88,7 +105,7 @@ class NeededFilesTest {
     Files.createSymbolicLink(project.resolve("unrelated/second"), Path.of("../tests/one.yaml"));
 
     assertThat(packed("run", "other/first"))
-        .containsExactly("other/compose.yaml", "other/first", "tests/one.yaml", "unrelated/second");
+        .containsExactly("other/first", "tests/one.yaml", "unrelated/second");
   }
 
   @Test
@@ -116,7 +133,9 @@ class NeededFilesTest {
   void a_compose_project_comes_with_its_folders_and_without_its_data() throws Exception {
     Files.writeString(
         project.resolve("other/compose.yaml"),
-        "volumes: [ ../tests/environments:/a, ../tests/one.yaml:/b, ../:/c ] # ../unrelated\n");
+        "services: {}\n"
+            + "volumes: [ ../tests/environments:/a, ../tests/one.yaml:/b, ../:/c ] #"
+            + " ../unrelated\n");
     for (String data : List.of("db/PG_VERSION", "db/base/1/PG_VERSION", "etcd/member/snap/db")) {
       Files.createDirectories(project.resolve("other/" + data).getParent());
       Files.writeString(project.resolve("other/" + data), data);
@@ -155,18 +174,27 @@ class NeededFilesTest {
     assertThat(packed("explore", "--runs", "20")).containsExactly(name + "/exploration.json");
   }
 
-  /** Without it, the command would create a key, which would be copied back over the user's. */
+  /** {@code docker/ordeal/sign} uses it on this machine. */
   @ParameterizedTest
-  @ValueSource(strings = {"certify x", "merge x", "run x --confirm shop", "assess --confirm=shop"})
-  void a_command_that_signs_gets_the_private_key(String command) throws Exception {
-    assertThat(packed(command.split(" "))).containsExactly(PRIVATE_KEY, PUBLIC_KEY);
+  @ValueSource(
+      strings = {
+        "certify x",
+        "merge x",
+        "verify x",
+        "run x",
+        "run x --confirm shop",
+        "assess --confirm=shop"
+      })
+  void no_command_gets_the_private_key(String command) throws Exception {
+    assertThat(packed(command.split(" "))).doesNotContain(PRIVATE_KEY);
+    assertThat(packed((command + " --key " + PRIVATE_KEY).split(" "))).doesNotContain(PRIVATE_KEY);
+    assertThat(packed((command + " .config").split(" "))).containsExactly(PUBLIC_KEY);
   }
 
   @Test
-  void verify_gets_a_private_key_only_if_it_is_named() throws Exception {
+  void verify_gets_the_public_key_that_is_named() throws Exception {
     assertThat(packed("verify", "x")).isEmpty();
     assertThat(packed("verify", "x", "--key", PUBLIC_KEY)).containsExactly(PUBLIC_KEY);
-    assertThat(packed("verify", "x", "--key=" + PRIVATE_KEY)).contains(PRIVATE_KEY);
   }
 
   @Test
@@ -184,7 +212,7 @@ class NeededFilesTest {
       Files.writeString(other.resolve(file), file);
     }
 
-    assertThat(packed("verify", "other/c.html"))
+    assertThat(packed("verify", "other"))
         .contains("other/a key.pub", "other/id_rsa", "other/tls.key", "other/c.html")
         .contains("other/server.key")
         .doesNotContain("other/a key.pem", "other/renamed", "other/commented", "other/linked");
@@ -194,19 +222,18 @@ class NeededFilesTest {
   void verify_gets_evidence_that_is_behind_a_link() throws Exception {
     Files.createSymbolicLink(project.resolve("other/evidence"), Path.of("../runs"));
 
-    assertThat(packed("verify", "other/compose.yaml"))
+    Files.writeString(project.resolve("other/c.html"), "");
+    assertThat(packed("verify", "other/c.html"))
         .contains("other/evidence/old/events.jsonl")
-        .doesNotContain("other/evidence");
+        .doesNotContain("other/evidence", "other/compose.yaml");
   }
 
   @Test
   void a_certified_file_may_be_copied_unless_it_is_a_signing_key() throws Exception {
     String script = SCRIPT.toString();
 
-    assertThat(run("bash", script, "--may-copy", "tests/one.yaml", "verify", "x"))
-        .isEqualTo(new Answer(0, ""));
-    assertThat(run("bash", script, "--may-copy", PRIVATE_KEY, "verify", "x"))
-        .isEqualTo(new Answer(1, ""));
+    assertThat(run("bash", script, "--may-copy", "tests/one.yaml")).isEqualTo(new Answer(0, ""));
+    assertThat(run("bash", script, "--may-copy", PRIVATE_KEY)).isEqualTo(new Answer(1, ""));
   }
 
   @Test
@@ -214,7 +241,7 @@ class NeededFilesTest {
     try (var large = new RandomAccessFile(project.resolve("tests/large").toFile(), "rw")) {
       large.setLength(201L << 20);
     }
-    Answer answer = pack("run", "tests/one.yaml");
+    Answer answer = pack("run", "tests");
     assertThat(answer.code()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(answer.output()).contains("more than 200 MB", "my project/tests").hasLineCount(1);
   }

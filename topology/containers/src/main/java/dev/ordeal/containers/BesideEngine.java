@@ -38,7 +38,7 @@ public record BesideEngine(String script, Map<String, String> variables) {
     return switch (variables.getOrDefault("ORDEAL_WHERE", "")) {
       case "engine" -> true;
       case "here" -> false;
-      default -> !awaitsSetup() && !isReachable();
+      default -> !lacksEngine() && !isReachable();
     };
   }
 
@@ -50,11 +50,8 @@ public record BesideEngine(String script, Map<String, String> variables) {
     };
   }
 
-  /**
-   * Whether {@link ImageSetup} has yet to start an engine. Testcontainers must not be used before,
-   * because it searches for one only once.
-   */
-  private boolean awaitsSetup() {
+  /** Whether no engine runs on this machine, which {@link ImageSetup} reports with the remedy. */
+  private boolean lacksEngine() {
     return !variables.containsKey("DOCKER_HOST")
         && System.getProperty("os.name", "").equals("Linux")
         && sockets().noneMatch(BesideEngine::listens);

@@ -6,8 +6,8 @@ import dev.ordeal.environment.plan.StoreKind;
 import java.util.List;
 
 /**
- * Runs the {@code docker/setup} that came with the artifacts: it builds the images, and starts a
- * container engine where none answers. In a checkout the user or the launcher runs it.
+ * Runs the {@code docker/setup} that came with the artifacts: it builds the images on a running
+ * engine, and installs nothing. In a checkout the user or the launcher runs it.
  */
 public final class ImageSetup {
   private static final InstallationScript SCRIPT = new InstallationScript("docker/setup");
@@ -23,7 +23,7 @@ public final class ImageSetup {
    */
   public static synchronized void ifNeeded() {
     if (!done && Home.isLaidOut() && Images.configured().needSetup(StoreKind.DEFAULT)) {
-      SCRIPT.run("the images of the containers", List.of());
+      SCRIPT.run("the images of the containers", List.of("--images-only"));
     }
     done = true;
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SetupTest {
   private static final String TOOLS =
       "awk bash cat cut dirname env flock grep gzip head id mkdir sed sha256sum sort tail tar"
-          + " timeout touch tr base64 rm nice";
+          + " timeout touch tr base64 rm nice mktemp cp tee";
 
   @TempDir Path folder;
 
@@ -64,12 +64,19 @@ class SetupTest {
   }
 
   private String outputOf(String script, Map<String, String> variables) throws Exception {
-    var command = new ProcessBuilder(folder.resolve(script).toString());
+    return outputOf(List.of(folder.resolve(script).toString()), variables, "");
+  }
+
+  private String outputOf(List<String> words, Map<String, String> variables, String typed)
+      throws Exception {
+    var command = new ProcessBuilder(words).directory(folder.toFile());
     command.environment().clear();
     command.environment().putAll(variables);
     command.environment().putAll(Map.of("PATH", folder + "/commands", "HOME", folder.toString()));
     Process process = command.redirectErrorStream(true).start();
-    process.getOutputStream().close();
+    try (var input = process.getOutputStream()) {
+      input.write(typed.getBytes(StandardCharsets.UTF_8));
+    }
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     process.waitFor();
     return output;
@@ -160,5 +167,47 @@ class SetupTest {
         "case $1 in version) echo %s ;; buildx) %s ;; build) echo $DOCKER_BUILDKIT ;; esac"
             .formatted(engine, buildx));
     assertThat(outputOf("docker/build", Map.of("DOCKER_BUILDKIT", chosen))).isEqualTo(used + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"y, true", "n, false", "'', false"})
+  void on_a_terminal_the_launcher_asks_before_it_installs(String answer, boolean installs)
+      throws Exception {
+    writeProgram("docker/find-jdk", "echo /jdk");
+    String output =
+        outputOf(
+            List.of("script", "-qc", "docker/setup --ask", "/dev/null"), Map.of(), answer + "\n");
+    assertThat(output).contains("needs to install a container engine", "[y/N]");
+    assertThat(output.contains("apt-get ")).isEqualTo(installs);
+    assertThat(Files.exists(folder.resolve("lists"))).isEqualTo(installs);
+  }
+
+  @Test
+  void without_a_terminal_the_launcher_installs_unattended() throws Exception {
+    writeProgram("docker/find-jdk", "echo /jdk");
+    assertThat(outputOf(List.of(folder + "/docker/setup", "--ask"), Map.of(), ""))
+        .contains("docker.io")
+        .doesNotContain("[y/N]");
+  }
+
+  @Test
+  void a_junit_test_installs_nothing() throws Exception {
+    writeProgram("docker/find-jdk", "echo /jdk");
+    assertThat(outputOf(List.of(folder + "/docker/setup", "--images-only"), Map.of(), ""))
+        .contains("only on request; run " + folder + "/docker/setup")
+        .doesNotContain("apt-get");
+    assertThat(folder.resolve("lists")).doesNotExist();
+  }
+
+  @Test
+  void a_version_is_downloaded_again_when_its_image_was_removed() throws Exception {
+    writeProgram("docker/build", "echo \"build $*\"; exit 1");
+    writeProgram("commands/docker", "[[ $* != *-download:* ]]");
+    assertThat(
+            outputOf(
+                List.of(folder + "/docker/version-image", "patroni", "image", "parent", "4.0"),
+                Map.of(),
+                ""))
+        .contains("build --no-cache");
   }
 }
