@@ -83,6 +83,23 @@
                 <element>${project.basedir}/../topology/live/target/test-classes</element>
                 <element>${project.build.testOutputDirectory}</element>
               </additionalClasspathElements>
+              <excludedGroups>${test.alone} | ${test.omitted}</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>topology-alone</id>
+            <goals><goal>integration-test</goal></goals>
+            <configuration>
+              <workingDirectory>${project.basedir}/../topology</workingDirectory>
+              <testClassesDirectory>${project.basedir}/../topology/target/test-classes</testClassesDirectory>
+              <additionalClasspathElements>
+                <element>${project.basedir}/../topology/model/target/test-classes</element>
+                <element>${project.basedir}/../topology/live/target/test-classes</element>
+                <element>${project.build.testOutputDirectory}</element>
+              </additionalClasspathElements>
+              <groups>${test.alone}</groups>
+              <forkCount>1</forkCount>
+              <reportNameSuffix>alone</reportNameSuffix>
             </configuration>
           </execution>
           <execution>

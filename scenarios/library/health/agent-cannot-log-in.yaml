@@ -26,10 +26,10 @@ steps:
       on: leader
       run: >-
         psql -c "create table saved as select rolpassword from pg_authid where rolname = user"
-        -c "alter role postgres password 'changed'"
+        -c "alter role postgres password '$(hostname)'"
         -c "select pg_terminate_backend(pid) from pg_stat_activity where application_name ~ '^Patroni'"
       undo: >-
-        PGPASSWORD=changed psql -c "update pg_authid set rolpassword = (table saved) where rolname = user"
+        PGPASSWORD=$(hostname) psql -c "update pg_authid set rolpassword = (table saved) where rolname = user"
   - exec:
       on: leader
       run: >-

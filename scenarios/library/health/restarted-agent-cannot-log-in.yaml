@@ -14,9 +14,9 @@ steps:
       fault: on
       run: >-
         psql -c "create table saved as select rolpassword from pg_authid where rolname = user"
-        -c "alter role postgres password 'changed'"
+        -c "alter role postgres password '$(hostname)'"
       undo: >-
-        PGPASSWORD=changed psql -c "update pg_authid set rolpassword = (table saved) where rolname = user"
+        PGPASSWORD=$(hostname) psql -c "update pg_authid set rolpassword = (table saved) where rolname = user"
   - kill: { agent: leader }
     for: 100ms
   - after: 15s

@@ -7,7 +7,7 @@ environment:
   based-on: three-nodes
   agent: { ttl: 20s, retry-timeout: 6s }
   proxy: { maximum-connections: 5500, server-connections: 5500, fall: 5 }
-  pooler: on
+  pooler: { login-retry: 200ms }
 needs: [pooler]
 workload: { writes: 50/s, idle-clients: 5000, idle-interval: 20s, idle-login-limit: 30s }
 steps:

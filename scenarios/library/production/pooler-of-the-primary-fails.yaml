@@ -1,6 +1,6 @@
 scenario: the pooler of the primary is killed, frozen and restarted
 about: The health checks ask only the agent, so nothing fails over, and writes wait for the pooler.
-environment: { based-on: three-nodes, pooler: on }
+environment: { based-on: three-nodes, pooler: { login-retry: 200ms } }
 workload: { writes: 50/s }
 steps:
   - kill: { pooler: leader }

@@ -113,7 +113,12 @@ public record Outage(
         return this;
       }
       parts.add(new Part("detection", fromNs, free.orElseThrow(), true));
-      parts.add(new Part("election", free.orElseThrow(), taken.get(), true));
+      parts.add(
+          new Part(
+              "election",
+              free.orElseThrow(),
+              taken.get(),
+              !isElectionMissed(run, free.orElseThrow(), taken.get())));
     } else if (run.leaders().at(fromNs).filter(before -> !before.equals(next)).isEmpty()) {
       return this;
     }
@@ -137,6 +142,17 @@ public record Outage(
       parts.add(new Part("client", routingObserved ? routed : since, toNs, routingObserved));
     }
     return new Outage(fromNs, toNs, ended, backAt, parts);
+  }
+
+  /** A watch that missed the free key reports it with the revision in which it was taken again. */
+  private static boolean isElectionMissed(Run run, long freeNs, long takenNs) {
+    List<Event.LeaderKeyChanged> changes =
+        run.leaders().changes().stream()
+            .filter(c -> freeNs <= c.atNs() && c.atNs() <= takenNs)
+            .toList();
+    return changes.size() == 2
+        && changes.getFirst().leader().isEmpty()
+        && changes.getFirst().revision() == changes.getLast().revision();
   }
 
   /** Whether the sample was taken between the acquisition of the key and the end of the outage. */

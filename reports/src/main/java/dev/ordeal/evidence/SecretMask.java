@@ -8,13 +8,16 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +27,17 @@ import java.util.stream.Stream;
 public final class SecretMask {
   public static final String HIDDEN = "********";
 
-  /** Shorter secrets would match parts of times and of ordinary words. */
-  private static final int SHORTEST = 6;
+  /**
+   * Shorter secrets would match parts of times and of words, so they are hidden only as whole
+   * words.
+   */
+  private static final int SHORTEST_ANYWHERE = 6;
+
+  /**
+   * Hiding still shorter ones, such as {@code 1} or {@code on}, would garble a log and give them
+   * away.
+   */
+  private static final int SHORTEST = 4;
 
   /** This much of a secret is recognized at the end of a line that was cut off. */
   private static final int SHORTEST_BEGINNING = 12;
@@ -66,11 +78,14 @@ public final class SecretMask {
   /** The longest first, since one may contain another. */
   private final List<String> known;
 
+  private final List<Pattern> shortWords;
+
   /**
-   * Hides {@code secrets} as they are, line by line, and as they are written in URLs and in JSON.
+   * Hides {@code secrets} line by line: as they are, as in URLs, JSON and SQL, and in Base64 and
+   * hexadecimal.
    */
   public SecretMask(Collection<String> secrets) {
-    known =
+    List<String> lines =
         secrets.stream()
             .flatMap(String::lines)
             .map(String::strip)
@@ -78,14 +93,49 @@ public final class SecretMask {
                 secret.length() >= SHORTEST
                     && !USUAL_NAMES.contains(secret)
                     && !secret.startsWith("-----"))
-            .flatMap(secret ->
-                Stream.of(
-                    secret,
-                    URLEncoder.encode(secret, StandardCharsets.UTF_8),
-                    secret.replace("\\", "\\\\").replace("\"", "\\\"")))
+            .distinct()
+            .toList();
+    known =
+        lines.stream()
+            .flatMap(SecretMask::spellings)
+            .filter(text -> text.length() >= SHORTEST_ANYWHERE)
             .distinct()
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
+    shortWords =
+        lines.stream()
+            .filter(secret -> secret.length() < SHORTEST_ANYWHERE)
+            .map(secret ->
+                Pattern.compile("(?<!\\w|\\d[.:-])" + Pattern.quote(secret) + "(?!\\w|[.:-]\\d)"))
+            .toList();
+  }
+
+  private static Stream<String> spellings(String secret) {
+    byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
+    String inUrl = URLEncoder.encode(secret, StandardCharsets.UTF_8);
+    return Stream.concat(
+        Stream.of(
+            secret,
+            inUrl,
+            inUrl.replace("+", "%20"),
+            secret.replace("\\", "\\\\").replace("\"", "\\\""),
+            secret.replace("'", "''"),
+            HexFormat.of().formatHex(bytes),
+            HexFormat.of().withUpperCase().formatHex(bytes)),
+        IntStream.range(0, 3)
+            .mapToObj(offset -> inBase64(bytes, offset))
+            .flatMap(text -> Stream.of(text, text.replace('+', '-').replace('/', '_'))));
+  }
+
+  /**
+   * The characters that depend on nothing else if the secret follows {@code offset} other bytes.
+   */
+  private static String inBase64(byte[] secret, int offset) {
+    byte[] shifted = new byte[offset + secret.length];
+    System.arraycopy(secret, 0, shifted, offset, secret.length);
+    return Base64.getEncoder()
+        .encodeToString(shifted)
+        .substring(Math.ceilDiv(offset * Byte.SIZE, 6), shifted.length * Byte.SIZE / 6);
   }
 
   /** Whether a variable of this name holds a password. */
@@ -117,6 +167,9 @@ public final class SecretMask {
     String masked = text;
     for (String secret : known) {
       masked = masked.replace(secret, HIDDEN);
+    }
+    for (Pattern word : shortWords) {
+      masked = word.matcher(masked).replaceAll(HIDDEN);
     }
     return masked;
   }

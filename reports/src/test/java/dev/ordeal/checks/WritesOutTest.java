@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -255,5 +256,22 @@ class WritesOutTest {
 
     assertThat(Runs.figure(atMost(5_000), run, "detection")).isZero();
     assertThat(Runs.figure(atMost(5_000), run, "election")).isCloseTo(2.7, within(0.02));
+  }
+
+  @Test
+  void an_election_that_the_watch_missed_is_unknown() {
+    var run =
+        new EvidenceBuilder()
+            .sensor(0, Sensor.LEADER_KEY, "store", 0)
+            .leader(1, "node1")
+            .fault(5_000, 9_000, 1, "kill", "node1")
+            .add(new Event.LeaderKeyChanged(8_000_000_000L, Optional.empty(), 70))
+            .add(new Event.LeaderKeyChanged(8_000_010_000L, Optional.of("node2"), 70))
+            .appends("node1", 0, 5_000, 10, 1)
+            .failing(5_000, 8_500, 10, ClientOutcome.DEFINITE)
+            .appends("node2", 8_500, 12_000, 10, 2)
+            .ended(12_000);
+    assertThat(Runs.figure(atMost(5_000), run, "detection")).isCloseTo(3.0, within(0.02));
+    assertThat(Runs.figure(atMost(5_000), run, "election")).isNaN();
   }
 }

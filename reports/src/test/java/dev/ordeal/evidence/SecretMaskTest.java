@@ -3,11 +3,15 @@ package dev.ordeal.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretMaskTest {
   private static final String KEY =
@@ -59,5 +63,22 @@ class SecretMaskTest {
             "1.5 ********",
             "1.5 -----END PRIVATE KEY-----",
             "1.5 ready");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "a:", "ab:", "app:"})
+  void a_known_secret_is_hidden_in_base64_wherever_it_begins(String user) {
+    String encoded =
+        Base64.getEncoder()
+            .encodeToString((user + "0123456789abcdefghij!").getBytes(StandardCharsets.UTF_8));
+    assertThat(mask.apply(encoded)).matches(".{0,6}\\*{8}.{0,5}");
+  }
+
+  @Test
+  void a_short_secret_is_hidden_as_a_word_and_in_hexadecimal() {
+    assertThat(
+            new SecretMask(List.of("2027", "zala"))
+                .apply("2027-01-06 pin 2027, -W zala zalando 7a616c61."))
+        .isEqualTo("2027-01-06 pin ********, -W ******** zalando ********.");
   }
 }

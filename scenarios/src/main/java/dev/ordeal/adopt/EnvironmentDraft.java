@@ -50,13 +50,19 @@ public final class EnvironmentDraft {
    *
    * @param model the project in Compose's normalized form
    * @param folder that of the environment file
+   * @param earlier the file that it replaces, whose logins and disk size it keeps
    */
   public static Optional<Adoption> of(
-      ComposeProject project, JsonNode model, Path folder, Problems problems) {
+      ComposeProject project,
+      JsonNode model,
+      Path folder,
+      Optional<LocatedNode> earlier,
+      Problems problems) {
     int before = problems.size();
     var draft =
         new EnvironmentDraft(
             project, ComposeService.all(new AllowedProject(model).model()), folder);
+    earlier.ifPresent(draft.text::keepSettingsOf);
     var places = ComposePlaces.in(project);
     new ProjectRules(draft.services, places, problems).checkNodeCount();
     // These rules concern settings that the copy omits.

@@ -27,6 +27,14 @@ final class BackgroundLoad {
     }
   }
 
+  /** Why the run lacked part of its load; empty if it did not. For a cluster that has settled. */
+  String shortfall() {
+    List<String> failures = running.stillFailing();
+    return failures.isEmpty()
+        ? ""
+        : "background work still fails on the settled cluster: " + String.join("; ", failures);
+  }
+
   /** Idempotent. */
   void stop() {
     BackgroundJob.Running started = running;

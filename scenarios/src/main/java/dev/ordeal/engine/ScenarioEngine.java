@@ -82,7 +82,7 @@ public final class ScenarioEngine {
     try {
       if (ScenarioSecrets.areMissing(scenario)) {
         throw new UnsupportedProject(
-            "the application's secrets were removed from this copy of the scenario; run the"
+            "the secrets were removed from this copy of the scenario; run the"
                 + " original file, or replace each "
                 + SecretMask.HIDDEN);
       }

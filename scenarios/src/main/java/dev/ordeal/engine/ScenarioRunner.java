@@ -346,6 +346,7 @@ final class ScenarioRunner {
       enter(Phase.COLLECT);
       workload.stop();
       application.ifPresent(ApplicationWorkload::stop);
+      String shortfall = hasSettled ? background.shortfall() : "";
       background.stop();
       if (abortReason.isEmpty()) {
         environment.inspect(new Inspection.ProxyCounters(), recorder);
@@ -363,7 +364,7 @@ final class ScenarioRunner {
       } else if (isDrill()) {
         RowCollector.collect(run, steps.resolver().cluster().leader(), workload.writers());
       }
-      return abortReason;
+      return abortReason.isEmpty() ? shortfall : abortReason;
     } catch (Aborted interruptionRequest) {
       return EvidenceText.of(interruptionRequest);
     } finally {

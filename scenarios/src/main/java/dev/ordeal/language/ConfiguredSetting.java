@@ -111,7 +111,7 @@ public record ConfiguredSetting(String path, String value) {
             "postgresql\\.(pg_hba|listen|connect_address|(data|bin)_dir|pgpass|authentication.*)")
         || name().matches("unix_socket_directories|log_replication_commands")
         || (plan.offers(Capability.SECURITY) && name().matches("ssl(_(ca|cert|key)_file)?"))
-        || (plan.hasArchive() && path.equals("postgresql.recovery_conf.restore_command"))
+        || (plan.hasArchive() && path.startsWith("postgresql.recovery_conf."))
         || (hasCallback && path.equals("postgresql.callbacks.on_role_change"));
   }
 

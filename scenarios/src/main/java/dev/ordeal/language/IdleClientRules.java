@@ -1,9 +1,12 @@
 package dev.ordeal.language;
 
+import dev.ordeal.environment.configuration.ImportedProxy;
+import dev.ordeal.environment.configuration.ProxyModel;
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.PoolerPlan;
 import dev.ordeal.environment.plan.ProxyOptions;
+import dev.ordeal.environment.plan.StoredInput;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Values;
@@ -32,8 +35,11 @@ record IdleClientRules(Values workload, int clients, EnvironmentPlan plan, Probl
             rules.checkServer();
             plan.route().proxies().stream()
                 .findFirst()
-                .filter(proxy -> proxy.imported().isEmpty())
-                .ifPresent(proxy -> rules.checkProxy(proxy.options()));
+                .ifPresent(proxy ->
+                    proxy
+                        .imported()
+                        .ifPresentOrElse(
+                            rules::checkImported, () -> rules.checkProxy(proxy.options())));
           }
           if (plan.route() instanceof ClientRoute.Proxied) {
             steps.forEach(rules::checkLinks);
@@ -68,6 +74,22 @@ record IdleClientRules(Values workload, int clients, EnvironmentPlan plan, Probl
           "set `postgresql: { parameters: { max_connections: %d } }` or `pooler: on` in the environment"
               .formatted(clients + RESERVE));
     }
+  }
+
+  private void checkImported(ImportedProxy proxy) {
+    if (StoredInput.contains(workload.position())) {
+      return;
+    }
+    proxy.model().unsimulated().stream()
+        .filter(
+            each -> each.directive().equals("maxconn") && each.effect() == ProxyModel.Effect.WRITES)
+        .mapToInt(ProxyModel.Unsimulated::sessions)
+        .filter(limit -> limit < clients + LEAST_RESERVE)
+        .min()
+        .ifPresent(limit ->
+            refuse(
+                "exceed `maxconn " + limit + "` in the proxy's file",
+                "raise it to " + (clients + RESERVE)));
   }
 
   private void checkProxy(ProxyOptions options) {

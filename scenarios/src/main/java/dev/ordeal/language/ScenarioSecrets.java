@@ -14,10 +14,15 @@ import java.util.stream.Stream;
 
 /**
  * The secrets that a scenario gives its application: every variable and header that is not plainly
- * a setting, and passwords in the request.
+ * a setting, and passwords in the request. Also the passwords in commands and statements.
  */
 public final class ScenarioSecrets {
   private static final String HEADING = "# The application's secrets were removed from this copy.";
+  private static final String HEADING_WITHOUT_APPLICATION =
+      "# The passwords were removed from this copy.";
+
+  private static final Set<String> COMMANDS = Set.of("command", "run", "undo");
+
   private static final List<String> NAMED =
       List.of("workload.application.variables", "workload.application.request.headers");
   private static final List<String> REQUEST =
@@ -51,12 +56,12 @@ public final class ScenarioSecrets {
   private ScenarioSecrets() {}
 
   public static List<String> of(Scenario scenario) {
-    return scenario
-        .workload()
-        .application()
-        .flatMap(_ -> read(scenario.text()))
-        .map(ScenarioSecrets::in)
-        .orElse(List.of());
+    // Most scenarios have none, and a search runs thousands of them.
+    if (scenario.workload().application().isEmpty()
+        && COMMANDS.stream().noneMatch(scenario.text()::contains)) {
+      return List.of();
+    }
+    return read(scenario.text()).map(ScenarioSecrets::in).orElse(List.of());
   }
 
   /** The text that run folders and certificates keep; the same text if it has no secret. */
@@ -68,11 +73,16 @@ public final class ScenarioSecrets {
     }
     var mask = new SecretMask(secrets);
     return YamlRewriter.write(
-        HEADING,
+        root.flatMap(each -> each.at("workload.application")).isPresent()
+            ? HEADING
+            : HEADING_WITHOUT_APPLICATION,
         root.orElseThrow(),
         (keys, value) -> {
           if (NAMED.contains(String.join(".", keys.subList(0, keys.size() - 1)))) {
             return mask.applyToKnown(without(in(keys.getLast(), value.text()), value.text()));
+          }
+          if (COMMANDS.contains(keys.getLast()) && inCommand(value.text()).findAny().isPresent()) {
+            return mask.apply(value.text());
           }
           String own =
               REQUEST.contains(String.join(".", keys))
@@ -84,7 +94,8 @@ public final class ScenarioSecrets {
 
   /** Whether it is such a copy, which can be judged but not run. */
   public static boolean areMissing(Scenario scenario) {
-    return scenario.text().startsWith(HEADING) && scenario.text().contains(SecretMask.HIDDEN);
+    return Stream.of(HEADING, HEADING_WITHOUT_APPLICATION).anyMatch(scenario.text()::startsWith)
+        && scenario.text().contains(SecretMask.HIDDEN);
   }
 
   /** Where they are defined, even secrets that are too short for a mask are removed. */
@@ -113,7 +124,24 @@ public final class ScenarioSecrets {
         .flatMap(path -> root.at(path).stream())
         .flatMap(value -> passwords(text(value)))
         .forEach(secrets::add);
+    inCommands(root, false).forEach(secrets::add);
     return secrets;
+  }
+
+  /** A value in parentheses is an expression of SQL. */
+  private static Stream<String> inCommand(String text) {
+    return passwords(text).filter(value -> !value.startsWith("("));
+  }
+
+  private static Stream<String> inCommands(LocatedNode node, boolean isCommand) {
+    return switch (node) {
+      case LocatedNode.Mapping mapping ->
+          mapping.entries().stream()
+              .flatMap(entry -> inCommands(entry.value(), COMMANDS.contains(entry.key().text())));
+      case LocatedNode.Sequence list ->
+          list.items().stream().flatMap(item -> inCommands(item, isCommand));
+      default -> isCommand ? inCommand(text(node)) : Stream.empty();
+    };
   }
 
   private static Stream<String> in(String name, String value) {

@@ -1,6 +1,8 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoredInput;
+import dev.ordeal.environment.plan.VirtualAddressPlan;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
@@ -20,18 +22,29 @@ final class SensorOffRule {
   static void check(
       Scenario.Blindfold off, Position position, EnvironmentPlan plan, Problems problems) {
     List<String> targets = new ArrayList<>();
-    if (off.sensor() == Sensor.STORE || off.sensor() == Sensor.LEADER_KEY) {
+    if (off.target().equals("any") || StoredInput.contains(position)) {
+      return;
+    }
+    if (off.sensor() == Sensor.LEADER_KEY) {
+      problems.add(position, "this sensor observes the store as a whole", "remove `target`");
+      return;
+    }
+    if (off.sensor() == Sensor.ADDRESS) {
+      VirtualAddressPlan.candidates(plan).forEach(member -> targets.add(member.value()));
+    } else if (off.sensor() == Sensor.STORE) {
       plan.store().members().forEach(member -> targets.add(member.value()));
     } else if (off.sensor() == Sensor.PROXY) {
       plan.proxyNames().forEach(proxy -> targets.add(proxy.value()));
     } else {
       plan.nodes().forEach(node -> targets.add(node.value()));
     }
-    if (!off.target().equals("any") && !targets.contains(off.target())) {
+    if (!targets.contains(off.target())) {
       problems.add(
           position,
           "this sensor does not observe `" + off.target() + "`",
-          Suggestion.hint(off.target(), targets));
+          targets.isEmpty()
+              ? "the environment has nothing for it to observe"
+              : Suggestion.hint(off.target(), targets));
     }
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
@@ -31,6 +33,7 @@ class EnvironmentDraftTest {
           + " /etc/ha}]}";
 
   @TempDir Path folder;
+  private Optional<LocatedNode> earlier = Optional.empty();
 
   private final Problems problems = new Problems();
 
@@ -66,11 +69,23 @@ class EnvironmentDraftTest {
     assertThat(draft.toString()).doesNotContain("horse", "sesame", "pa$word", "password", "ports:");
   }
 
+  @Test
+  void a_draft_keeps_the_logins_and_the_disk_of_the_file_that_it_replaces() throws IOException {
+    earlier =
+        LocatedYaml.read(
+            "earlier",
+            "{ compose: { logins: { superuser: { user: a, password: b } } }, disk: 2GB }",
+            problems);
+    assertThat(draft("a: {image: postgres}, b: {image: postgres}").orElseThrow().text())
+        .contains("logins: { superuser: { user: a, password: b } }", "disk: 2GB");
+  }
+
   private Optional<Adoption> draft(Path file, JsonNode model) {
     return EnvironmentDraft.of(
         new ComposeProject(file, List.of(), Optional.empty()),
         model,
         file.resolveSibling(""),
+        earlier,
         problems);
   }
 

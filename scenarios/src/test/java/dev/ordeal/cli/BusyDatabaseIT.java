@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.ContainerNames;
+import dev.ordeal.containers.engine.DiskKeeper;
+import dev.ordeal.world.RealWorld;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,5 +96,56 @@ class BusyDatabaseIT {
         "{ scenario: s, environment: small-busy, warm-up: 1s, workload: { writes: 20/s%s }, steps: [%s], promises: { data-intact: {} } }"
             .formatted(workload, steps);
     return Files.writeString(folder.resolve("s.yaml"), text).toString();
+  }
+
+  @Test
+  void a_load_that_stopped_is_inconclusive_and_the_dump_does_not_stay() throws Exception {
+    Files.writeString(folder.resolve("dump.sql"), "create table t (i int);");
+    String volumes = volumes();
+    var called =
+        Called.with(
+            "run",
+            scenario(
+                "data: { file: dump.sql }",
+                ", background: { pgbench: { rate: 20/s, script: 'insert into t values (1)' } }",
+                "sql: { on: leader, database: data, run: select 1; drop table t; select 2, result:"
+                    + " '2' }, wait: 3s"),
+            "--runs=" + folder);
+    assertThat(called.output()).contains("background work still fails");
+    assertThat(called.exitCode()).as(called.output()).isEqualTo(3);
+    assertThat(volumes().lines()).isSubsetOf(volumes.lines().toList());
+  }
+
+  private static String volumes() throws IOException {
+    Process docker =
+        new ProcessBuilder("docker", "volume", "ls", "-q", "--filter", "name=ordeal-data").start();
+    return new String(docker.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void the_next_start_thaws_a_disk_whose_keeper_was_killed() throws Exception {
+    var engine = ContainerEngine.connect().client();
+    String file = scenario("storage: block", "", "hang-disk: node1, wait: 10m");
+    String keeper;
+    try (var ordeal = CommandLineProcess.start(folder, "run", file)) {
+      ordeal.awaitPrinted("hang-disk of node1 took effect", LIMIT);
+      keeper =
+          engine
+              .listContainersCmd()
+              .withNameFilter(List.of("small-busy.*-ordeal-disks"))
+              .exec()
+              .getFirst()
+              .getNames()[0]
+              .substring(1);
+      // It may fail, since the container cannot exit before the thaw.
+      new ProcessBuilder("docker", "kill", keeper).start().waitFor();
+      try (var next =
+          DiskKeeper.start(
+              ContainerEngine.connect(), RealWorld.of(1), ContainerNames.unique("next"))) {
+        next.requireRunning();
+      }
+      ordeal.kill();
+    }
+    new LeftoverResources(keeper.replace("-ordeal-disks", "")).awaitNone(LIMIT);
   }
 }

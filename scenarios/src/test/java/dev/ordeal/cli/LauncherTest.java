@@ -147,7 +147,17 @@ class LauncherTest {
     Path file = Files.writeString(folder.resolve("many.yaml"), "workload: { idle-clients: 5000 }");
     Files.writeString(folder.resolve("few.yaml"), "workload: { idle-clients: 20 }");
     Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
-    for (String name : List.of(file.toString(), "many", "production/many.yaml")) {
+    Path objective =
+        Files.writeString(
+            home.resolve("goal.yaml"), "objective: x\nscenarios:\n  - production/many\n");
+    for (String name :
+        List.of(
+            file.toString(),
+            "many",
+            "production/many.yaml",
+            "production",
+            folder.toString(),
+            objective.toString())) {
       assertThat(launched("run " + name, here)).contains("-Xmn32m");
     }
     assertThat(launched("run few", here)).endsWith("run few").doesNotContain("-Xmn32m");

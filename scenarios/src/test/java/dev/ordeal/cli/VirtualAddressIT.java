@@ -53,4 +53,21 @@ class VirtualAddressIT {
     assertThat(outside.exitCode()).isEqualTo(2);
     assertThat(outside.error()).contains("not in a network of the copy");
   }
+
+  @Test
+  void a_paused_holder_does_not_give_up_the_address() throws Exception {
+    Path scenario =
+        Files.writeString(
+            folder.resolve("s.yaml"),
+            """
+            scenario: pause
+            environment: { based-on: three-nodes, nodes: 1, proxy: { count: 2 }, virtual-address: { interval: 300ms } }
+            workload: { writes: 20/s }
+            steps: [{ pause: address-holder, for: 5s }, wait: 7s]
+            promises: { address-shared: { at-most: 2s } }
+            """);
+    var run = Called.with("run", scenario.toString(), "--runs=" + folder);
+    assertThat(run.exitCode()).as(run.output() + run.error()).isEqualTo(1);
+    assertThat(run.output()).contains("address-shared");
+  }
 }

@@ -10,6 +10,7 @@ import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioSecrets;
@@ -151,5 +152,37 @@ class MaskingTest {
             folder,
             List.of(heard::add))
         .run(Environment::start);
+  }
+
+  @Test
+  void a_password_in_a_step_is_not_kept() {
+    String text =
+        """
+        scenario: steps
+        environment: three-nodes
+        workload: { writes: 10/s }
+        steps:
+          - sql: { on: leader, run: [select 1, "alter role app password 'made-up-one'"] }
+          - exec: { on: leader, run: PGPASSWORD=made-up-two psql, undo: login -p made-up-one }
+        promises: { leaders-at-once: { at-most: 1 } }
+        """;
+    String kept = ScenarioSecrets.removedFrom(text);
+    assertThat(kept).doesNotContain("made-up").contains("select 1");
+    assertThat(ScenarioSecrets.of(SimulatedRun.written(text)))
+        .containsExactly("made-up-one", "made-up-two");
+    assertThat(ScenarioSecrets.areMissing(SimulatedRun.written(kept))).isTrue();
+  }
+
+  @Test
+  void the_library_has_no_password_that_would_keep_its_runs_from_being_repeated()
+      throws IOException {
+    try (Stream<Path> files =
+        Files.walk(Path.of(System.getProperty("ordeal.home"), "scenarios/library"))) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".yaml")).toList()) {
+        assertThat(ScenarioSecrets.removedFrom(Files.readString(file)))
+            .as("%s", file)
+            .doesNotContain(SecretMask.HIDDEN);
+      }
+    }
   }
 }

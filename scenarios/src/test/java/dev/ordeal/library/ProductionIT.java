@@ -40,8 +40,8 @@ class ProductionIT {
   void on_a_secured_etcd_3_6_no_secret_reaches_the_run_folder() throws IOException {
     Called run =
         run(
-            "security: on, versions: { etcd: 3.6 }, pooler: on, agent: { except: { node3: patroni }"
-                + " }",
+            "security: on, versions: { etcd: 3.6 }, pooler: { login-retry: 200ms }, agent: {"
+                + " except: { node3: patroni } }",
             "writes: 20/s");
     assertThat(run.exitCode()).as(run.output() + run.error()).isZero();
     assertThat(RunFiles.text(folder.resolve("runs"), ""))

@@ -113,7 +113,8 @@ public final class AdoptCommand extends Subcommand {
     ComposeProject.Model model = model(project);
     // What is observed overrules what the files seem to say.
     Optional<Adoption> draft =
-        EnvironmentDraft.of(project, model.root(), folder, start ? new Problems() : problems);
+        EnvironmentDraft.of(
+            project, model.root(), folder, earlier, start ? new Problems() : problems);
     Optional<Adoption> adoption =
         start
             ? observed(target, EnvironmentDraft.empty(project, folder, earlier), draft, problems)
@@ -202,19 +203,19 @@ public final class AdoptCommand extends Subcommand {
   }
 
   /**
-   * The file at {@code target} if {@code --start} is going to replace it and it describes the same
-   * project. Only a draft of exactly this project is overwritten without {@code --force}.
+   * The file at {@code target} if it describes the same project. Without {@code --force}, only
+   * {@code --start} overwrites a file, and only a draft of exactly this project.
    */
   private Optional<LocatedNode> earlierFile(Path target, ComposeProject project) {
     var ignored = new Problems();
     Optional<String> text =
         Optional.of(target)
-            .filter(file -> start && Files.isRegularFile(file))
+            .filter(Files::isRegularFile)
             .flatMap(file -> TextFile.read(file, ignored));
     Optional<ComposePlan> earlier =
         text.flatMap(each -> read(target, each, ignored)).flatMap(EnvironmentPlan::compose);
     boolean isOwnDraft =
-        earlier.filter(plan -> plan.draft() && plan.project().equals(project)).isPresent();
+        start && earlier.filter(plan -> plan.draft() && plan.project().equals(project)).isPresent();
     if (!isOwnDraft && Files.exists(target) && !(force && Files.isRegularFile(target))) {
       throw invalidInput(
           target

@@ -1,7 +1,6 @@
 package dev.ordeal.containers;
 
 import dev.ordeal.containers.application.ContainerScript;
-import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Database;
@@ -16,6 +15,7 @@ import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs background jobs in a container of their own, which no fault reaches except on its links. */
-record BackgroundWork(EnvironmentContainers containers, List<BackgroundJob> jobs)
+record BackgroundWork(
+    EnvironmentContainers containers, List<BackgroundJob> jobs, Map<String, String> connection)
     implements BackgroundJob.Running {
   private static final NodeName NAME = new NodeName("ordeal-background");
   private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -44,33 +45,73 @@ record BackgroundWork(EnvironmentContainers containers, List<BackgroundJob> jobs
                     .listen(new Link(Link.CLIENTS, node.value(), ServicePorts.POSTGRESQL))
                     .address())
             .collect(Collectors.joining(",")));
+    var work = new BackgroundWork(containers, jobs, connection);
     try (var _ = Waiting.begin("the background work to start")) {
-      MemberContainer tools = containers.startTools(plan, NAME, Map.of());
-      jobs.forEach(job -> run(tools, job, connection, "check"));
+      containers.startTools(plan, NAME, Map.of());
+      jobs.forEach(job -> work.require(job, "check"));
       // Each job stays in the process group of the script that starts it.
-      jobs.forEach(
-          job -> run(tools, job, connection, ">>/tmp/log 2>&1 & echo $$ >/tmp/" + job.kind()));
-      return new BackgroundWork(containers, jobs);
+      jobs.forEach(job -> work.require(job, ">>/tmp/log 2>&1 & echo $$ >/tmp/" + job.kind()));
+      return work;
     } catch (RuntimeException e) {
       containers.remove(NAME);
       throw e;
     }
   }
 
-  private static void run(
-      MemberContainer tools, BackgroundJob job, Map<String, String> connection, String mode) {
+  private void require(BackgroundJob job, String mode) {
+    failureOf(job, mode)
+        .ifPresent(reason -> {
+          throw new UnsupportedProject(
+              job.position(),
+              "`%s` failed before any fault: %s".formatted(job.kind(), reason),
+              "check that it suits the environment's `data`");
+        });
+  }
+
+  private Optional<String> failureOf(BackgroundJob job, String mode) {
     Map<String, String> variables = new TreeMap<>(connection);
     variables.putAll(job.settings());
     Command.Result result =
-        ContainerScript.of(tools, "background-work " + job.kind() + " " + mode, variables)
+        ContainerScript.of(
+                containers.member(NAME), "background-work " + job.kind() + " " + mode, variables)
             .await(LIMIT)
             .orElse(Command.Result.none("it did not end within " + DurationText.of(LIMIT)));
-    if (!result.status().equals(Optional.of(0))) {
-      throw new UnsupportedProject(
-          job.position(),
-          "`%s` failed before any fault: %s".formatted(job.kind(), result.output()),
-          "check that it suits the environment's `data`");
+    return result.status().equals(Optional.of(0)) ? Optional.empty() : Optional.of(result.output());
+  }
+
+  @Override
+  public List<String> stillFailing() {
+    String log = log();
+    List<String> failures = new ArrayList<>();
+    for (BackgroundJob job : jobs) {
+      String last = after(job.kind() + " ", log).reduce("", (_, later) -> later);
+      // The long queries were ended on purpose.
+      if (last.startsWith("failed") && !job.kind().equals("long-query")) {
+        end(job.kind());
+        failureOf(job, "check")
+            .ifPresent(reason -> failures.add("`%s`: %s".formatted(job.kind(), reason.strip())));
+      }
     }
+    return failures;
+  }
+
+  private void end(String kind) {
+    ExecAnswer answer =
+        containers
+            .member(NAME)
+            .exec("postgres", LIMIT, "sh", "-c", "kill -KILL -$(cat /tmp/" + kind + ")");
+    if (!answer.ok()) {
+      throw new EnvironmentFailed("could not stop `%s`: %s".formatted(kind, answer.describe()));
+    }
+  }
+
+  private String log() {
+    ExecAnswer file = containers.member(NAME).exec("postgres", LIMIT, "cat", "/tmp/log");
+    if (!file.ok()) {
+      throw new EnvironmentFailed(
+          "could not read the log of the background work: " + file.describe());
+    }
+    return file.output();
   }
 
   @Override
@@ -78,28 +119,16 @@ record BackgroundWork(EnvironmentContainers containers, List<BackgroundJob> jobs
     if (jobs.stream().noneMatch(job -> job.kind().equals("long-query"))) {
       return false;
     }
-    ExecAnswer answer =
-        containers
-            .member(NAME)
-            .exec("postgres", LIMIT, "sh", "-c", "kill -KILL -$(cat /tmp/long-query)");
-    if (!answer.ok()) {
-      throw new EnvironmentFailed("could not stop the long queries: " + answer.describe());
-    }
+    end("long-query");
     return true;
   }
 
   @Override
   public List<BackgroundJob.Summary> stop() {
     try {
-      MemberContainer tools = containers.member(NAME);
-      ExecAnswer file = tools.exec("postgres", LIMIT, "cat", "/tmp/log");
-      if (!file.ok()) {
-        throw new EnvironmentFailed(
-            "could not read the log of the background work: " + file.describe());
-      }
-      String log = file.output();
+      String log = log();
       // While it has its network, so that the servers see the connections close.
-      tools.kill();
+      containers.member(NAME).kill();
       return jobs.stream()
           .map(job ->
               new BackgroundJob.Summary(

@@ -215,6 +215,7 @@ public final class ContainerEnvironment
 
   /** Starts store members and proxies that are down, empties the store and resets the counters. */
   private void resetOthers(Wait wait) {
+    restartOccupiedProxies();
     Parallel.forEach(others(), MemberContainer::start);
     for (String prefix : List.of(PatroniConfiguration.prefix(plan), "/ordeal/")) {
       wait.until(() -> store().deleteBelow(prefix, CALL_LIMIT).isPresent(), STORE_NOT_WRITABLE);
@@ -240,6 +241,25 @@ public final class ContainerEnvironment
           () -> socket.clearCounters(CALL_LIMIT),
           "timed out waiting for " + proxy + " to start; see its log");
     }
+  }
+
+  /**
+   * HAProxy 3.0.11 keeps sessions that it has shut down while they were connecting. They would
+   * count against {@code maxconn} in all later trials.
+   *
+   * @return whether a proxy was restarted
+   */
+  private boolean restartOccupiedProxies() {
+    List<NodeName> occupied =
+        plan.proxyNames().stream()
+            .filter(proxy ->
+                new RuntimeSocket(containers().addresses().of(proxy)).mayHaveClients(CALL_LIMIT))
+            .toList();
+    for (NodeName proxy : occupied) {
+      containers().member(proxy).kill();
+      containers().member(proxy).start();
+    }
+    return !occupied.isEmpty();
   }
 
   /** The containers of the PostgreSQL nodes, in the order of the plan. */
@@ -274,6 +294,10 @@ public final class ContainerEnvironment
   @Override
   public void prepareNextTrial() {
     super.prepareNextTrial();
+    if (restartOccupiedProxies()) {
+      virtualAddress().open();
+      awaitSteady(startLimit(plan));
+    }
     plan.proxyNames()
         .forEach(proxy ->
             new RuntimeSocket(containers().addresses().of(proxy)).clearCounters(CALL_LIMIT));

@@ -29,7 +29,8 @@ import org.testcontainers.utility.MountableFile;
 
 /**
  * A volume with a data directory that has an environment's {@code data}. It outlasts the run, and
- * is found again by the source, the version of PostgreSQL and the passwords.
+ * is found again by the source, the version of PostgreSQL and the passwords. A user's file is
+ * removed with the environment, unless it is to be cached.
  */
 final class DataCache {
   static final String FOLDER = "/opt/ordeal/data";
@@ -53,11 +54,14 @@ final class DataCache {
   private final StoragePlan.Data data;
   private final String source;
   private final String volume;
+  private final boolean isKept;
+  private final Map<String, String> volumeLabels;
 
   /**
    * @throws UnsupportedProject if a file cannot be read
    */
-  DataCache(ContainerEngine engine, EnvironmentPlan plan, StoragePlan.Data data) {
+  DataCache(
+      ContainerEngine engine, EnvironmentPlan plan, StoragePlan.Data data, String environment) {
     this.engine = engine;
     this.plan = plan;
     this.data = data;
@@ -77,7 +81,18 @@ final class DataCache {
             + labels.get("dev.ordeal.passwords")
             // A user's image may have another template.
             + (plan.images().custom().containsValue(tools) ? image.getId() : "");
-    volume = "ordeal-data-" + Sha256.of(key.getBytes(StandardCharsets.UTF_8)).substring(0, 24);
+    isKept = !(data instanceof StoragePlan.FromFile file) || file.isCached();
+    volume =
+        isKept
+            ? "ordeal-data-" + Sha256.of(key.getBytes(StandardCharsets.UTF_8)).substring(0, 24)
+            : environment + "-ordeal-data";
+    volumeLabels = isKept ? Map.of("ordeal-data", source) : ContainerEngine.labels(environment);
+  }
+
+  void removeUnlessKept() {
+    if (!isKept) {
+      new DataVolume(engine, volume).remove();
+    }
   }
 
   private static long scale(StoragePlan.Generated size) {
@@ -111,7 +126,7 @@ final class DataCache {
     if (data instanceof StoragePlan.Generated size && size.megabytes() > capacity()) {
       throw tooLarge();
     }
-    var cache = DataVolume.createOnDisk(engine, volume, Map.of("ordeal-data", source));
+    var cache = DataVolume.createOnDisk(engine, volume, volumeLabels);
     boolean isMissing = false;
     try (var _ = Waiting.begin("the data to be loaded")) {
       MemberContainer loader = containers.startTools(plan, LOADER, Map.of(FOLDER, volume));

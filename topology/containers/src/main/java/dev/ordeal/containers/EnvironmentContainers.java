@@ -53,7 +53,7 @@ public final class EnvironmentContainers implements ContainerSet {
       EnvironmentPlan plan,
       Optional<Secrets> secrets,
       String id) {
-    data = plan.storage().data().map(source -> new DataCache(engine, plan, source));
+    data = plan.storage().data().map(source -> new DataCache(engine, plan, source, id));
     this.secrets = secrets;
     certificates = secrets.map(each -> new CertificateFiles(each, plan.nodes()));
     Map<String, String> labels = ContainerEngine.labels(id);
@@ -253,6 +253,7 @@ public final class EnvironmentContainers implements ContainerSet {
     } finally {
       Parallel.forEach(all(), MemberContainer::remove);
       volumes.remove();
+      data.ifPresent(DataCache::removeUnlessKept);
       network.close();
     }
   }

@@ -6,9 +6,12 @@ import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.OwnNetwork;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.VirtualAddressPlan;
+import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,13 @@ import java.util.stream.Collectors;
 /** Runs keepalived beside members, in containers that share their network namespaces. */
 final class Keepalived {
   static final String IMAGE = "ordeal/keepalived:local";
+
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+
+  /** The children of a check also have this name for a moment, and may end at any time. */
+  private static final String SIGNAL =
+      "for file in $(grep -lx keepalived /proc/[0-9]*/comm); do kill -$0 ${file//[!0-9]/} || [[ !"
+          + " -e $file ]] || exit; done";
 
   private final ContainerEngine engine;
   private final EnvironmentPlan plan;
@@ -41,7 +51,20 @@ final class Keepalived {
     MemberContainer container = containers.computeIfAbsent(member.name(), _ -> create(member));
     container.kill();
     container.start();
+    member.pauseWith(signal -> send(signal, container));
     return container;
+  }
+
+  /** Not by the freezer: sensors and faults run commands in this container meanwhile. */
+  private static void send(String signal, MemberContainer container) {
+    if (container.status().equals("running")) {
+      ExecAnswer answer = container.exec("root", LIMIT, "bash", "-c", SIGNAL, signal);
+      if (!answer.ok()) {
+        throw new EnvironmentFailed(
+            "could not send SIG%s to %s: %s"
+                .formatted(signal, container.name(), answer.describe()));
+      }
+    }
   }
 
   private MemberContainer create(MemberContainer member) {

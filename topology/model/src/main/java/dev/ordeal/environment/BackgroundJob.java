@@ -30,6 +30,11 @@ public record BackgroundJob(Position position, String kind, Map<String, String> 
     /** Ends them; to be called once. */
     List<Summary> stop();
 
+    /** Tries again each job whose last attempt failed, and describes those that fail even now. */
+    default List<String> stillFailing() {
+      return List.of();
+    }
+
     /** Ends only the queries that hold up replay on the standbys; false if there are none. */
     default boolean stopLongQueries() {
       return false;

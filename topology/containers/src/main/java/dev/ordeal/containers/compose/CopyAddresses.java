@@ -164,6 +164,14 @@ final class CopyAddresses implements Addresses {
         .filter(_ -> kind == StoreKind.CONSUL);
   }
 
+  /** The addresses of the services that share no member's network namespace. */
+  List<String> ofOtherServices() {
+    Set<String> all = new TreeSet<>();
+    services.values().forEach(each -> all.addAll(each.values()));
+    members().forEach(member -> all.removeAll(ofMember(member).values()));
+    return List.copyOf(all);
+  }
+
   /** The names of all members. */
   List<String> members() {
     return List.copyOf(compose.members().keySet());

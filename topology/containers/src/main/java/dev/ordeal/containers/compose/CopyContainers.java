@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The containers of a copy with its networks and volumes. It may have no members at all. */
@@ -140,7 +139,7 @@ final class CopyContainers implements ContainerSet {
 
   /** The parts of the project that a run on this copy leaves out. */
   List<String> untested() {
-    return Stream.concat(compose.untested().stream(), services.untested().stream()).toList();
+    return compose.untested();
   }
 
   @Override

@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -74,28 +73,6 @@ final class CopyImages {
   List<String> toBuild() {
     Set<String> seen = new HashSet<>();
     return builders().stream().filter(each -> seen.add(of(each))).toList();
-  }
-
-  /**
-   * After a failed build, changes the model to run the image that {@code docker compose up} would
-   * run without building.
-   *
-   * @return its name; empty if there is none
-   */
-  Optional<String> useExisting(String service, CopyRequirements.Resources engine) {
-    JsonNode definition = model.path("services").path(service);
-    String policy = definition.path("pull_policy").asString("");
-    String image = inProject(model, service);
-    boolean mayPull = definition.has("image") && !policy.equals("never");
-    if (policy.equals("build")
-        || !(engine.hasImage(image) || (mayPull && engine.pull(service).isEmpty()))) {
-      return Optional.empty();
-    }
-    built.remove(image);
-    builders().stream()
-        .filter(each -> inProject(model, each).equals(image))
-        .forEach(each -> ((ObjectNode) model.path("services").path(each)).remove("build"));
-    return Optional.of(image);
   }
 
   private List<String> builders() {

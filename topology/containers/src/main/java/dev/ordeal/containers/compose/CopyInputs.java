@@ -103,7 +103,7 @@ final class CopyInputs {
   }
 
   /**
-   * @param megabytes the largest size of a folder that is only read
+   * @param megabytes the largest size of a folder
    * @param written the folders that services write
    */
   CopyInputs(int megabytes, List<Path> written) {
@@ -121,7 +121,8 @@ final class CopyInputs {
   /** A folder that a service may write. */
   Input withoutData(String service, String path) {
     var source = new Source(false, path, "");
-    return add(service, source, () -> Optional.of(MountContent.withoutData(source.path())));
+    return add(
+        service, source, () -> Optional.of(MountContent.withoutData(source.path(), megabytes)));
   }
 
   /** A path that this user cannot access. */
@@ -182,8 +183,8 @@ final class CopyInputs {
   }
 
   /**
-   * Takes the snapshots. A read-only folder that is too large stays empty, with a warning, unless a
-   * member needs it: a service for monitoring may mount all logs of the machine.
+   * Takes the snapshots. A folder that is too large stays empty, with a warning, unless a member
+   * needs it: a service for monitoring may mount all logs of the machine.
    *
    * @param receiver a running container that mounts the volume
    * @param helper the container with {@link #mounts}, if one is needed
@@ -192,7 +193,7 @@ final class CopyInputs {
    */
   void fill(ContainerEngine engine, String receiver, String helper, Predicate<String> needed) {
     inputs.forEach((source, input) -> {
-      if (input.content().filter(each -> each.isTooLarge() && !each.isWritable()).isPresent()) {
+      if (input.content().filter(MountContent::isTooLarge).isPresent()) {
         tooLarge(source, input, needed);
       }
     });

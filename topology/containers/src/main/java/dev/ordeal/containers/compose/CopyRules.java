@@ -133,7 +133,8 @@ record CopyRules(CopyAddresses addresses) {
 
   /**
    * Drops the datagrams that {@code member} would get on the ports of cut links, which carry only
-   * TCP. Empty if there are none.
+   * TCP. If the cut isolates it, also drops its traffic with services that are no members. Empty if
+   * there is nothing to drop.
    */
   Optional<String> datagramDrops(String table, String member, List<Cut.Flow> flows) {
     StringBuilder rules = new StringBuilder();
@@ -152,9 +153,23 @@ record CopyRules(CopyAddresses addresses) {
                     addresses.port(link)));
       }
     }
-    return rules.isEmpty()
+    var partition = new Partition(addresses.links(), flows);
+    String outgoing = partition.isolates(member, false) ? dropOtherServices("daddr") : "";
+    rules.append(partition.isolates(member, true) ? dropOtherServices("saddr") : "");
+    return rules.isEmpty() && outgoing.isEmpty()
         ? Optional.empty()
-        : Optional.of(table(table, chain("filter", "input", FIRST, rules)));
+        : Optional.of(
+            table(
+                table,
+                chain("filter", "input", FIRST, rules)
+                    + chain("filter", "output", FIRST, outgoing)));
+  }
+
+  private String dropOtherServices(String field) {
+    List<String> others = addresses.ofOtherServices();
+    return others.isEmpty()
+        ? ""
+        : "    ip %s { %s } drop\n".formatted(field, String.join(", ", others));
   }
 
   /** Removes a table, if it is there. */

@@ -10,7 +10,6 @@ import dev.ordeal.environment.compose.Dependencies;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.yaml.Problems;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.logging.Logger;
 import tools.jackson.databind.JsonNode;
@@ -36,7 +34,7 @@ final class CopyServices {
   private final ComposePlaces places;
   private final Set<String> needed;
   private final PasswordMask mask;
-  private final List<String> untested = new ArrayList<>();
+
   private final Map<String, String> givenUp = new ConcurrentHashMap<>();
 
   /**
@@ -60,7 +58,7 @@ final class CopyServices {
     }
     mask = new PasswordMask(compose, model());
     needed = new Dependencies(model()).neededBy(CopyRequirements.memberServices(compose));
-    build(new CopyResources(engine, compose, model()), compose, checkAbandoned);
+    build(compose, checkAbandoned);
     if (model().path("services").valueStream().allMatch(each -> each.has("network_mode"))) {
       throw new UnsupportedProject(
           allowed.omittedServices(places).stream()
@@ -70,17 +68,12 @@ final class CopyServices {
     }
   }
 
-  private void build(CopyResources resources, ComposePlan compose, Runnable checkAbandoned) {
+  private void build(ComposePlan compose, Runnable checkAbandoned) {
     var images = new CopyImages(model());
     var up = ComposeUp.of(compose, "ordeal", images.buildProject(), checkAbandoned);
     applyToAll(
         images.toBuild(),
-        (service, error) ->
-            images
-                .useExisting(service, resources)
-                .ifPresentOrElse(
-                    image -> noteExisting(service, image, error),
-                    () -> giveUp(service, "its image could not be built: " + error)),
+        "its image could not be built",
         some -> {
           String subject = "the image of %s to be built".formatted(String.join(", ", some));
           Waiting.during(subject, () -> up.build(BUILD_LIMIT, some));
@@ -96,18 +89,6 @@ final class CopyServices {
     }
   }
 
-  private void noteExisting(String service, String image, String error) {
-    LOG.warning(
-        "%s: could not build the image of service %s, so the copy runs `%s`, which may be out of date: %s"
-            .formatted(places.of("services", service, "build"), service, image, error));
-    untested.add("changes to the project since the image `%s` was built".formatted(image));
-  }
-
-  /** What the copy lacks because a build has failed. */
-  List<String> untested() {
-    return List.copyOf(untested);
-  }
-
   /**
    * Calls Compose for {@code services}. If it refuses, calls it for each of them to find those that
    * fail, and gives these up.
@@ -115,18 +96,14 @@ final class CopyServices {
    * @param failure what a refusal means for a service
    */
   void applyToAll(List<String> services, String failure, Consumer<List<String>> call) {
-    applyToAll(services, (service, error) -> giveUp(service, failure + ": " + error), call);
-  }
-
-  private void applyToAll(
-      List<String> services, BiConsumer<String, String> failure, Consumer<List<String>> call) {
     try {
       if (!services.isEmpty()) {
         call.accept(services);
       }
     } catch (ComposeUp.Refused refused) {
       if (services.size() == 1) {
-        failure.accept(services.getFirst(), mask.apply(String.valueOf(refused.getMessage())));
+        giveUp(
+            services.getFirst(), failure + ": " + mask.apply(String.valueOf(refused.getMessage())));
         return;
       }
       // Compose includes the dependencies of a service, so these go first.

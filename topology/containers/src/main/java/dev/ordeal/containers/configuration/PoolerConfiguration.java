@@ -11,10 +11,7 @@ public final class PoolerConfiguration {
   /** A node runs PgBouncer if it has this file. */
   public static final String FILE = "/etc/ordeal/pgbouncer.ini";
 
-  /**
-   * By default it waits 15 s after a failed login, which would outlast the restart of a server, and
-   * logs every connection.
-   */
+  /** By default it logs every connection. */
   private static final String SETTINGS =
       """
       [databases]
@@ -31,7 +28,7 @@ public final class PoolerConfiguration {
       default_pool_size = %d
       max_client_conn = 1000000
       ignore_startup_parameters = extra_float_digits
-      server_login_retry = 0.2
+      server_login_retry = %s
       log_connections = 0
       log_disconnections = 0
       """;
@@ -52,7 +49,8 @@ public final class PoolerConfiguration {
             ServicePorts.POSTGRESQL,
             ServicePorts.POOLER,
             Scalars.word(pooler.mode()),
-            pooler.size())
+            pooler.size(),
+            pooler.loginRetry().toMillis() / 1000.0)
         + security
             .tls()
             .map(_ -> TLS.formatted(Secrets.MEMBER_FILE, Secrets.AUTHORITY_FILE))

@@ -32,13 +32,15 @@ public final class DiskKeeper implements AutoCloseable {
 
   private final ContainerEngine engine;
   private final World world;
+  private final String environment;
   private final String container;
   private final KeptShell commands;
 
-  private DiskKeeper(ContainerEngine engine, World world, String container) {
+  private DiskKeeper(ContainerEngine engine, World world, String environment) {
     this.engine = engine;
     this.world = world;
-    this.container = container;
+    this.environment = environment;
+    container = containerOf(environment);
     commands =
         new KeptShell((input, output) ->
             engine
@@ -63,7 +65,8 @@ public final class DiskKeeper implements AutoCloseable {
             .withSecurityOpts(List.of("apparmor=unconfined", "label=disable"))
             .withDevices(Device.parse("/dev/loop-control"))
             .withDeviceCgroupRules(List.of("b 7:* rwm"));
-    String name = environment + "-ordeal-disks";
+    new AbandonedDisks(engine, world).thawAll();
+    String name = containerOf(environment);
     try {
       engine
           .client()
@@ -79,7 +82,11 @@ public final class DiskKeeper implements AutoCloseable {
       engine.remove(name);
       throw unsupported(e);
     }
-    return new DiskKeeper(engine, world, name);
+    return new DiskKeeper(engine, world, environment);
+  }
+
+  static String containerOf(String environment) {
+    return environment + "-ordeal-disks";
   }
 
   /**
@@ -146,7 +153,11 @@ public final class DiskKeeper implements AutoCloseable {
   /** Thaws and shuts down all disks. Each loop device is detached when its member is removed. */
   @Override
   public void close() {
-    commands.close();
+    try {
+      new AbandonedDisks(engine, world).thawThoseOf(environment);
+    } finally {
+      commands.close();
+    }
     new Wait(world, world.monotonic().plus(LIMIT))
         .until(this::isGone, "timed out waiting for " + container + " to release its disks");
   }

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
@@ -32,6 +33,7 @@ public final class MemberContainer implements Machine {
   private final NodeName name;
   private final GenericContainer<?> container;
   private volatile Optional<BlockDisk> disk = Optional.empty();
+  private volatile Consumer<String> companion = _ -> {};
 
   MemberContainer(
       ContainerEngine engine, OwnNetwork network, NodeName name, GenericContainer<?> container) {
@@ -203,6 +205,7 @@ public final class MemberContainer implements Machine {
     for (int attempt = 1; ; attempt++) {
       try {
         client().pauseContainerCmd(id()).exec();
+        companion.accept("STOP");
         return;
       } catch (InternalServerErrorException e) {
         boolean gaveUp = String.valueOf(e.getMessage()).contains("unable to freeze");
@@ -222,6 +225,16 @@ public final class MemberContainer implements Machine {
         throw e;
       }
     }
+    companion.accept("CONT");
+  }
+
+  /**
+   * Makes processes in another container pause and resume with this one.
+   *
+   * @param signal sends them the signal of that name
+   */
+  public void pauseWith(Consumer<String> signal) {
+    companion = signal;
   }
 
   /** Makes its next start begin with new data; works on a stopped container too. */

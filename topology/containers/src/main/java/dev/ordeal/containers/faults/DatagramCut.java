@@ -11,7 +11,10 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Extends a cut to UDP, which the links of a copy do not carry. */
+/**
+ * Extends a cut to what the links of a copy do not carry: UDP, and traffic with services that are
+ * no members.
+ */
 record DatagramCut(FaultContext context, String holder, List<Cut.Flow> flows) {
   private interface Change {
     void apply(NetworkPlug plug) throws IOException;

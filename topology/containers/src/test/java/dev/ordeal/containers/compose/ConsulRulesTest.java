@@ -29,6 +29,7 @@ class ConsulRulesTest {
     var model = JsonMapper.shared().createObjectNode();
     var services = model.putObject("services");
     plan.members().forEach(member -> services.putObject(member.value()));
+    services.putObject("monitor");
     addresses =
         new CopyAddresses(
             plan, model, new TreeMap<>(Map.of("default", Ipv4Range.parse("198.18.64.0/22"))));
@@ -76,5 +77,23 @@ class ConsulRulesTest {
             "ip saddr 198.18.64.1 ip daddr %s tcp dport 8500 dnat to 127.0.0.1:8500"
                 .formatted(address("kv1")))
         .doesNotContain("snat");
+  }
+
+  @Test
+  void only_a_member_that_is_cut_from_everything_else_loses_the_other_services() {
+    String monitor = addresses.ofService("monitor").get("default");
+    List<Flow> all =
+        addresses.links().stream()
+            .filter(link -> List.of(link.source(), link.destination()).contains("east"))
+            .map(link -> new Flow(link, true, true))
+            .toList();
+    List<Flow> ofMembers =
+        all.stream().filter(flow -> !flow.link().source().equals(Link.CLIENTS)).toList();
+
+    assertThat(rules.datagramDrops("cut", "east", all).orElseThrow())
+        .contains("ip saddr { " + monitor + " } drop", "ip daddr { " + monitor + " } drop");
+    assertThat(rules.datagramDrops("cut", "west", all).orElse("")).doesNotContain(monitor + " ");
+    assertThat(rules.datagramDrops("cut", "east", ofMembers).orElse(""))
+        .doesNotContain(monitor + " ");
   }
 }

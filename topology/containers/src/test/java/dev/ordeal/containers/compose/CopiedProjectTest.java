@@ -167,21 +167,6 @@ class CopiedProjectTest {
   }
 
   @Test
-  void after_a_failed_build_the_image_that_compose_would_run_is_used() {
-    add("haproxy", "{'build': {}}");
-    add("patroni1", "{'image': 'db:1', 'build': {}, 'pull_policy': 'build'}");
-    add("patroni2", "{'image': 'missing:1', 'build': {}}");
-    add("patroni3", "{'image': 'missing:2', 'build': {}, 'pull_policy': 'never'}");
-    var engine = new InventedResources(each -> !each.startsWith("missing"), _ -> List.of());
-    var images = new CopyImages(original);
-
-    assertThat(images.toBuild().stream().flatMap(each -> images.useExisting(each, engine).stream()))
-        .containsExactlyInAnyOrder("haproxy:1", "missing:1");
-    assertThat(engine.pulled()).containsExactly("patroni2");
-    assertThat(project().model().at("/services/haproxy/image").asString()).isEqualTo("haproxy:1");
-  }
-
-  @Test
   void an_image_that_is_built_gets_no_name_of_the_user() {
     add(
         "patroni1",

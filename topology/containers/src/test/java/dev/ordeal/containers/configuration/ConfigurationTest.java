@@ -8,6 +8,7 @@ import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.environment.plan.PoolerPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
@@ -97,5 +98,13 @@ class ConfigurationTest {
             false,
             0);
     return PLAN.withRoute(ClientRoute.through(List.of(proxy)));
+  }
+
+  @Test
+  void pgbouncer_retries_a_login_as_it_does_by_default() {
+    assertThat(
+            PoolerConfiguration.of(
+                new PoolerPlan(PoolerPlan.Mode.TRANSACTION, 20, false), PLAN.security()))
+        .contains("server_login_retry = 15.0\n");
   }
 }

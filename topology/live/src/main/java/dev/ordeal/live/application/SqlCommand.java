@@ -53,7 +53,7 @@ public final class SqlCommand implements Command.Running {
       statement.setMaxRows(Command.MOST_OUTPUT);
       String output = "";
       for (int i = 0; i < statements.size() && !stopped; i++) {
-        output = statement.execute(statements.get(i)) ? rows(statement.getResultSet()) : "";
+        output = lastRows(statement, statements.get(i));
       }
       return new Command.Result(Optional.of(0), output);
     } catch (SQLException e) {
@@ -64,6 +64,19 @@ public final class SqlCommand implements Command.Running {
       return new Command.Result(
           Optional.of(1).filter(_ -> wasAnswered), String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Of several statements in one string, the last that returns rows counts. */
+  private static String lastRows(Statement statement, String sql) throws SQLException {
+    String output = "";
+    for (boolean hasRows = statement.execute(sql);
+        hasRows || statement.getUpdateCount() != -1;
+        hasRows = statement.getMoreResults()) {
+      if (hasRows) {
+        output = rows(statement.getResultSet());
+      }
+    }
+    return output;
   }
 
   private static String rows(ResultSet rows) throws SQLException {

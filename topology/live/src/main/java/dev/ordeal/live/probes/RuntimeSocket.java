@@ -41,6 +41,15 @@ public record RuntimeSocket(Endpoint endpoint) implements ProxyProbe {
     return send("show stat", limit);
   }
 
+  /** Whether it has a client connection; true if it does not say. */
+  public boolean mayHaveClients(Duration limit) {
+    try {
+      return send("show info", limit).lines().noneMatch("CurrConns: 0"::equals);
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
   /** Sets the counters of sessions to zero; false when the proxy does not answer. */
   public boolean clearCounters(Duration limit) {
     try {

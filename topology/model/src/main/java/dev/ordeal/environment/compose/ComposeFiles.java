@@ -135,7 +135,7 @@ public final class ComposeFiles {
   /** Only configuration and scripts: logs, keys and results may be there too. */
   private void addWritableFolder(Path source) {
     if (source.startsWith(around)) {
-      var content = MountContent.withoutData(source);
+      var content = MountContent.withoutData(source, MountContent.LISTED_MEGABYTES);
       content.entries().stream()
           .filter(file -> Files.isRegularFile(file) && file.toString().matches(CONFIGURATION))
           .limit(MOST_FILES)

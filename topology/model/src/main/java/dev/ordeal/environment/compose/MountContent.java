@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * but no socket, pipe or device, and not the data of a database or a store.
  */
 public final class MountContent {
-  /** Each trial restores a writable folder, and configuration is small. */
-  static final int WRITABLE_MEGABYTES = 32;
+  /** How much of a folder is listed where the size of the copy's disk is not known. */
+  static final int LISTED_MEGABYTES = 512;
 
   private static final long MEGABYTE = 1L << 20;
 
@@ -56,8 +56,8 @@ public final class MountContent {
   }
 
   /** A folder that the project may write, without its backups too. */
-  public static MountContent withoutData(Path folder) {
-    return new MountContent(folder, true, List.of(folder), WRITABLE_MEGABYTES * MEGABYTE);
+  public static MountContent withoutData(Path folder, int megabytes) {
+    return new MountContent(folder, true, List.of(folder), megabytes * MEGABYTE);
   }
 
   private static Path real(Path source) {
@@ -139,11 +139,6 @@ public final class MountContent {
   /** The folders that are empty in the copy because they hold data, or may do so. */
   List<Path> data() {
     return List.copyOf(data);
-  }
-
-  /** Whether it is one that is {@link #withoutData}. */
-  public boolean isWritable() {
-    return writable;
   }
 
   /** Whether the copy gets an empty folder because of its size. */

@@ -77,25 +77,14 @@ final class MountSources {
     } else if (kind == MountSource.MISSING && readOnly) {
       place.omit(path, "it does not exist" + EMPTY_FOLDER);
     } else if (kind == MountSource.FOLDER && !readOnly) {
-      reportWritable(Path.of(path), place);
+      Path folder = Path.of(path);
+      reportData(folder, MountContent.withoutData(folder, MountContent.LISTED_MEGABYTES), place);
     } else if (kind == MountSource.FOLDER) {
       Path folder = Path.of(path);
       reportData(
-          folder, MountContent.whole(folder, MountContent.WRITABLE_MEGABYTES, List.of()), place);
+          folder, MountContent.whole(folder, MountContent.LISTED_MEGABYTES, List.of()), place);
     }
     return Optional.of(mount);
-  }
-
-  private static void reportWritable(Path folder, Place place) {
-    var content = MountContent.withoutData(folder);
-    if (content.isTooLarge()) {
-      place.omit(
-          folder.toString(),
-          "it is writable and larger than %d MB%s; mount it with `:ro` if the service needs its files"
-              .formatted(MountContent.WRITABLE_MEGABYTES, EMPTY_FOLDER));
-      return;
-    }
-    reportData(folder, content, place);
   }
 
   private static void reportData(Path folder, MountContent content, Place place) {

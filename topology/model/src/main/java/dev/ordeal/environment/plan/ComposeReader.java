@@ -40,7 +40,7 @@ final class ComposeReader {
     this.problems = problems;
     Path file = Path.of(values.position().file()).toAbsolutePath().normalize();
     folder = file.getParent() == null ? file : file.getParent();
-    kept = isInRunFolder(folder);
+    kept = folder.endsWith("environments") && StoredInput.contains(values.position());
   }
 
   /**
@@ -62,10 +62,6 @@ final class ComposeReader {
         .filter(source -> source instanceof PasswordSource.Plain plain && !plain.text().isEmpty())
         .map(PasswordSource::position)
         .toList();
-  }
-
-  private static boolean isInRunFolder(Path folder) {
-    return folder.endsWith("environments") && Files.exists(folder.resolveSibling("run.json"));
   }
 
   private Optional<ComposePlan> read() {

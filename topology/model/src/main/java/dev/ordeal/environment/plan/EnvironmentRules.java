@@ -93,6 +93,8 @@ final class EnvironmentRules {
       checkTiming(plan.agent(), file, problems);
     }
     checkExceptions(plan, file, problems);
+    AgentKeyRules.check(
+        plan, place(file, AGENT, CONFIGURATION), place(file, AGENT, TAGS), problems);
     plan.storage().check(plan.diskMegabytes(), file, problems);
     plan.images().versions().noteUnused(plan, problems);
     FastFailoverSetting.obstacle(plan)

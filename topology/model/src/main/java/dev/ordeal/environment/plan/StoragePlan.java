@@ -43,19 +43,27 @@ public record StoragePlan(Medium medium, Optional<Data> data) {
               .that(path -> path.indexOf(0) < 0, "invalid path", "remove the NUL character")
               .located(),
           "SQL, or an archive of pg_dump; the path is relative to this file.");
+  private static final Field<Boolean> CACHE =
+      Field.optional(
+          "cache", Scalars.SWITCH, "Whether the data of `file` stays in a volume for later runs.");
+
   static final Field<Data> DATA =
       Field.optional(
           "data",
-          Form.of("`data`", SIZE, FILE)
+          Form.of("`data`", SIZE, FILE, CACHE)
               .that(
                   values -> values.has(SIZE) != values.has(FILE),
                   "`data` needs exactly one source",
                   "use either `size` or `file`")
+              .that(
+                  values -> values.has(FILE) || !values.has(CACHE),
+                  "generated data is always cached",
+                  "remove `cache`")
               .map(values ->
                   values.has(SIZE)
                       ? new Generated(values.need(SIZE) >> 20)
-                      : new FromFile(values.need(FILE))),
-          "The content of the database `data`, loaded once and cached.");
+                      : new FromFile(values.need(FILE), values.get(CACHE, false))),
+          "The content of the database `data`.");
 
   public enum Medium {
     MEMORY,
@@ -68,7 +76,7 @@ public record StoragePlan(Medium medium, Optional<Data> data) {
   public record Generated(long megabytes) implements Data {}
 
   /** It is not read before the start, so that a run can be judged without it. */
-  public record FromFile(Located<String> name) implements Data {
+  public record FromFile(Located<String> name, boolean isCached) implements Data {
     public Path path() {
       return Path.of(name.position().file()).resolveSibling(name.value());
     }

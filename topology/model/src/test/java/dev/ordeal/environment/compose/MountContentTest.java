@@ -48,8 +48,9 @@ class MountContentTest {
     write("data/other");
     write("data/" + mark);
 
-    assertThat(names(MountContent.withoutData(folder))).containsExactly("", "data", "patroni.yml");
-    assertThat(MountContent.withoutData(folder.resolve("data")).isEmpty()).isTrue();
+    assertThat(names(MountContent.withoutData(folder, 1)))
+        .containsExactly("", "data", "patroni.yml");
+    assertThat(MountContent.withoutData(folder.resolve("data"), 1).isEmpty()).isTrue();
     assertThat(names(MountContent.whole(folder, 1, List.of(folder.resolve("data")))))
         .as("read by another service")
         .containsExactly("", "data", "patroni.yml");
@@ -71,7 +72,7 @@ class MountContentTest {
     }
     Files.createFile(folder.resolve(".user_scripts_initialized"));
 
-    assertThat(names(MountContent.withoutData(folder)))
+    assertThat(names(MountContent.withoutData(folder, 1)))
         .containsExactly("", ".git", ".pgpass", "data", "runs");
   }
 
@@ -95,7 +96,8 @@ class MountContentTest {
       sparse.setLength(100L << 20);
     }
 
-    assertThat(MountContent.withoutData(folder).isTooLarge()).isTrue();
+    assertThat(MountContent.withoutData(folder, 99).isTooLarge()).isTrue();
+    assertThat(names(MountContent.withoutData(folder, 101))).containsExactly("", "large");
     assertThat(names(MountContent.whole(folder, 99, List.of()))).containsExactly("");
     assertThat(names(MountContent.whole(folder, 101, List.of()))).containsExactly("", "large");
     assertThat(MountContent.whole(large, 1, List.of()).isTooLarge()).isFalse();

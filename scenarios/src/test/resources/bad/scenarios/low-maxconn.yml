@@ -1,0 +1,1 @@
+proxy: { configuration-file: low-maxconn.cfg }
