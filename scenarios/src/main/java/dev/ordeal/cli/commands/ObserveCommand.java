@@ -98,12 +98,6 @@ public final class ObserveCommand extends Subcommand {
     runs.check(errors);
     errors.addAll(resultFiles.problems());
     requireValidInput();
-    if (!DatabaseUrl.parse(url).passwords().isEmpty()) {
-      err()
-          .println(
-              "warning: other users of this machine can see a password in the URL; use PGPASSWORD"
-                  + " or ~/.pgpass");
-    }
     var cluster =
         patroni == null
             ? ClusterDescription.ofServers(servers)
