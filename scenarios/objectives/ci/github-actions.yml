@@ -36,6 +36,8 @@ jobs:
           overwrite: true
   certificate:
     needs: shard
+    # A shard that refutes a promise fails, and its trials count all the same.
+    if: ${{ !cancelled() }}
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v5

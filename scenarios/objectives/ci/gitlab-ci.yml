@@ -23,6 +23,8 @@ shard:
 
 certificate:
   stage: certificate
+  # A shard that refutes a promise fails, and its trials count all the same.
+  when: always
   tags: [ordeal]
   script:
     - chmod 600 "$CERTIFICATE_KEY"

@@ -16,6 +16,11 @@ spec:
   completions: 20
   parallelism: 5
   backoffLimitPerIndex: 3
+  # A shard that refutes a promise is complete.
+  podFailurePolicy:
+    rules:
+      - action: FailIndex
+        onExitCodes: { containerName: trials, operator: In, values: [1] }
   template:
     spec:
       restartPolicy: Never

@@ -382,4 +382,24 @@ class CertificateTest {
         .contains("reference-agent 0.1.0", "badge shown\">shown<", "rejected for writes-out");
     assertThat(FirstPage.of(patroni, key.publicKey())).contains("patroni 4.1.5");
   }
+
+  @Test
+  void a_stored_certificate_of_version_4_keeps_its_lower_bounds() throws Exception {
+    for (String form : List.of("html", "json")) {
+      StoredCertificate stored =
+          StoredCertificate.read(
+              Path.of(
+                  Objects.requireNonNull(
+                          getClass()
+                              .getResource("/formats/certificate-of-version-4/certificate." + form))
+                      .toURI()));
+
+      assertThat(stored.changes(key.publicKey()))
+          .as("a change of the page must raise CertificatePage.FORMAT")
+          .isEmpty();
+      assertThat(stored.certification().objectives())
+          .extracting(each -> each.distribution().orElseThrow().maximum("s").text())
+          .containsExactly("6.78 s", "at least 10.39 s");
+    }
+  }
 }

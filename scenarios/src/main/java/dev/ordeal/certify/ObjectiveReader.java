@@ -14,11 +14,11 @@ import dev.ordeal.checks.Check;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.language.Applicability;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioFiles;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.trials.KeptEnvironment;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
@@ -178,12 +178,7 @@ public final class ObjectiveReader {
   /** Whether {@code chosen} is the run's copy of the environment that the objective changes. */
   private static boolean isKeptBase(Located<String> chosen, LocatedNode objective, Path run) {
     Path file = Path.of(chosen.value());
-    return file.startsWith(run)
-        && objective
-            .at(ENVIRONMENT.name())
-            .flatMap(EnvironmentReader::basedOn)
-            .map(base -> EnvironmentReader.nameOf(Path.of(base.value())))
-            .equals(Optional.of(EnvironmentReader.nameOf(file)));
+    return file.startsWith(run) && KeptEnvironment.isBaseOf(objective, file);
   }
 
   private List<Objective.ScenarioFile> scenarios(Path folder, Values values, Problems problems) {

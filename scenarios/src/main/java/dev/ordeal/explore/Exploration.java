@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * interrupts. One in a hundred is run twice: the same seed must give the same evidence.
  */
 public final class Exploration {
-  /** The version of the schedule generator that leaves an environment as it is. */
+  /** The version of the schedule generator that leaves the built-in environments as they are. */
   public static final int FIRST_GENERATOR = 1;
 
   /** The version that new explorations use. */

@@ -3,6 +3,7 @@ package dev.ordeal.explore;
 import static dev.ordeal.explore.RandomSteps.group;
 
 import dev.ordeal.checks.LeaderWhenPossible;
+import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.promises.Capability;
@@ -81,13 +82,18 @@ final class ScheduleGenerator {
     RandomGenerator random = RealWorld.of(seed).random("schedule");
     DraftEnvironment environment = environments.get(random.nextInt(environments.size()));
     EnvironmentPlan plan = environment.plan();
-    if (version > 1 && plan.offers(Capability.FAST_FAILOVER)) {
+    boolean isVaried =
+        version > 1 && EnvironmentLibrary.shippedNames().contains(environment.name());
+    if (isVaried && plan.offers(Capability.FAST_FAILOVER)) {
       environment =
           FastFailoverSchedules.environment(environment, RandomSteps.of(random, plan, version));
       plan = environment.plan();
     }
     ScheduleKind kind = version == 1 ? chooseKind(random, plan) : chooseLaterKind(random, plan);
-    if (version > 1) {
+    while (version > 1 && !isVaried && !leavesUnchanged(kind, environment, plan)) {
+      kind = chooseLaterKind(random, plan);
+    }
+    if (isVaried) {
       DraftEnvironment varied =
           EnvironmentVariations.of(environment, RandomSteps.of(random, plan, version));
       if (version > 3) {
@@ -134,6 +140,17 @@ final class ScheduleGenerator {
             steps,
             promises);
     return new Schedule(draft, randomSteps, targetedFaults);
+  }
+
+  /**
+   * A user's environment is explored as it is, so a kind that needs other settings does not suit
+   * it.
+   */
+  private static boolean leavesUnchanged(
+      ScheduleKind kind, DraftEnvironment environment, EnvironmentPlan plan) {
+    // Kinds add and remove the archive by its key.
+    DraftEnvironment stated = plan.hasArchive() ? environment.with("archive", "on") : environment;
+    return kind.environment(stated, stated).equals(stated);
   }
 
   private ScheduleKind chooseKind(RandomGenerator random, EnvironmentPlan plan) {

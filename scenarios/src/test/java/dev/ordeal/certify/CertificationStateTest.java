@@ -55,7 +55,7 @@ class CertificationStateTest {
     CertificationState.write(written, CertificationState.instrument(folder).orElseThrow());
     for (String name : FILES) {
       assertThat(written.resolve(name))
-          .as("a new field goes into formats/certification-2, and the old files are still read")
+          .as("a new field goes into a new sample in formats, and the old files are still read")
           .hasSameTextualContentAs(folder.resolve(name));
     }
   }
@@ -68,6 +68,10 @@ class CertificationStateTest {
     assertThat(content.trials()).hasSize(3).allMatch(trial -> trial.trial().safety().isPresent());
     CertificationReport.requireConsistent(content, sample);
 
+    assertWrittenAs(content, sample);
+  }
+
+  private void assertWrittenAs(CertificationState.Content content, Path sample) {
     Path written = folder.resolve("written");
     try (var state = CertificationState.begin(written, content.plan())) {
       content.trials().forEach(state::add);
@@ -159,5 +163,17 @@ class CertificationStateTest {
     Files.delete(folder.resolve("certification.json"));
     assertThatThrownBy(() -> CertificationState.begin(folder, plan))
         .hasMessageContaining("the certification.json of these trials is missing");
+  }
+
+  @Test
+  void the_third_format_has_the_safety_promises_of_each_scenario() throws URISyntaxException {
+    Path sample = sample().resolveSibling("certification-3");
+    CertificationState.Content content = CertificationState.read(sample);
+    assertThat(content.plan().promisesOf("cut"))
+        .extracting(PlannedPromise::name)
+        .containsExactly("writes-out", "leaders-at-once");
+    CertificationReport.requireConsistent(content, sample);
+
+    assertWrittenAs(content, sample);
   }
 }

@@ -59,7 +59,7 @@ final class FullDiskRounds {
           };
       case "explore" ->
           new String[] {
-            command, "--runs=2", "--generator=1", "--environment=three-nodes", "--folder=" + output
+            command, "--runs=1", "--generator=1", "--environment=three-nodes", "--folder=" + output
           };
       case "trials" ->
           new String[] {

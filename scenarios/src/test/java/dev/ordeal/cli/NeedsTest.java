@@ -252,10 +252,7 @@ class NeedsTest {
     assertThat(explored.exitCode()).as(explored.output()).isZero();
     assertThat(Called.with("replay", "1", own, "--runs=" + folder.resolve("runs")).output())
         .contains("reference:30/10/10");
-    assertThat(
-            Called.with("explore", own, "--generator=2", "--folder=" + folder.resolve("f")).error())
-        .contains("use --generator 1")
-        .hasLineCount(1);
+    assertThat(explored.output()).contains("--generator 4");
     write("own.yaml", "pooler: on");
     assertThat(Called.with("replay", "1", own).error())
         .contains("a pooler cannot be simulated")

@@ -99,4 +99,16 @@ class OutputFoldersTest {
     assertThat(called.exitCode()).as(called.output()).isZero();
     assertThat(called.output()).contains("2 trials,");
   }
+
+  @Test
+  void trials_that_are_judged_twice_count_once() throws IOException {
+    Path file = Files.writeString(folder.resolve("kill.yaml"), SCENARIO);
+    run(file, file);
+    String trials;
+    try (var found = Files.list(folder.resolve("runs"))) {
+      trials = found.findFirst().orElseThrow().toString();
+    }
+
+    assertThat(Called.with("judge", trials, trials)).isEqualTo(Called.with("judge", trials));
+  }
 }

@@ -8,23 +8,40 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnEnvironmentSchedulesTest {
-  @Test
-  void they_are_valid_and_keep_the_times(@TempDir Path folder) throws IOException {
-    Path file =
-        Files.writeString(
-            folder.resolve("own.yaml"),
-            "{ nodes: [east, west], store: { members: [a, b, c] }, proxy: { name: door },"
-                + " agent: { kind: patroni, ttl: 30s } }");
-    var generator = new ScheduleGenerator(List.of(file.toString()), StoreKind.DEFAULT, 1);
+  private static final String NAMES = "store: { members: [a, b, c] }, proxy: { name: door }";
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1|nodes: [east, west], agent: { kind: patroni, ttl: 30s }",
+        "4|nodes: [east, west], agent: { kind: patroni, ttl: 30s }",
+        "4|nodes: [east, west, north], archive: on, replication: { mode: synchronous }",
+        "4|nodes: [east, west, north], replication: { mode: quorum }, agent: { configuration: {"
+            + " fast_failover: true } }"
+      })
+  void they_are_valid_and_keep_the_settings(int version, String settings) throws IOException {
+    String file =
+        Files.writeString(folder.resolve("own.yaml"), "{ %s, %s }".formatted(NAMES, settings))
+            .toString();
+    var generator = new ScheduleGenerator(List.of(file), StoreKind.DEFAULT, version);
+    DraftEnvironment own = DraftEnvironment.simulated(file, Optional.empty());
 
     for (int seed = 0; seed < 200; seed++) {
-      var scenario = generator.generate(seed).draft().scenario();
-      assertThat(Applicability.of(scenario, true).decision()).isEqualTo(Applicability.Decision.RUN);
-      assertThat(scenario.plan().agent().timeToLive()).hasSeconds(30);
+      DraftScenario draft = generator.generate(seed).draft();
+      assertThat(draft.environment()).isEqualTo(own);
+      assertThat(draft.promises().containsKey("leader-when-possible")).isEqualTo(version == 4);
+      assertThat(Applicability.of(draft.scenario(), true).decision())
+          .as(draft.text())
+          .isEqualTo(Applicability.Decision.RUN);
     }
   }
 }

@@ -130,7 +130,7 @@ public final class ExploreCommand extends Subcommand {
     chosen.ifPresent(_ -> checkSameStore(folder, kind));
     environments.chosen().ifPresent(names -> checkSameEnvironments(folder, names));
     int version = generatorFor(folder);
-    environments.checkGenerator(version, errors);
+
     Optional<Duration> limit = Optional.ofNullable(time).flatMap(Quantity::duration);
     if (time != null && limit.isEmpty()) {
       errors.add(InputErrors.invalidTime("--time", time));
@@ -179,7 +179,7 @@ public final class ExploreCommand extends Subcommand {
   private int generatorFor(Path folder) {
     Optional<Integer> chosen = generator.read(errors);
     if (!ExplorationState.isIn(folder)) {
-      return chosen.orElse(environments.latestGenerator());
+      return chosen.orElse(Exploration.LATEST_GENERATOR);
     }
     int stored = ExplorationState.read(folder).generatorVersion();
     if (stored < Exploration.FIRST_GENERATOR || stored > Exploration.LATEST_GENERATOR) {

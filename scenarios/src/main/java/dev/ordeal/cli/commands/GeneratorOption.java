@@ -10,8 +10,7 @@ final class GeneratorOption {
   @Option(
       names = "--generator",
       paramLabel = "N",
-      description =
-          "Version of the schedule generator (default: the latest; 1 for your own environment).")
+      description = "Version of the schedule generator (default: the latest).")
   private Optional<Integer> version = Optional.empty();
 
   /** Empty if the option is absent or invalid. */

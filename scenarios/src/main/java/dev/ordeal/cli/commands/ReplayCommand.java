@@ -35,8 +35,8 @@ public final class ReplayCommand extends Subcommand {
   ExitCode run() {
     environments.check(errors);
     StoreKind kind = store.read(errors).orElse(StoreKind.DEFAULT);
-    int version = generator.read(errors).orElse(environments.latestGenerator());
-    environments.checkGenerator(version, errors);
+    int version = generator.read(errors).orElse(Exploration.LATEST_GENERATOR);
+
     runs.check(errors);
     requireValidInput();
     Path file =

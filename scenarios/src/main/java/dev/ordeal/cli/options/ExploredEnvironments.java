@@ -29,20 +29,6 @@ public final class ExploredEnvironments {
     return Optional.of(names).filter(list -> !list.isEmpty());
   }
 
-  /** Later versions change an environment, and a user's own is to be explored as it is. */
-  public int latestGenerator() {
-    return EnvironmentLibrary.shippedNames().containsAll(names)
-        ? Exploration.LATEST_GENERATOR
-        : Exploration.FIRST_GENERATOR;
-  }
-
-  public void checkGenerator(int version, List<String> errors) {
-    if (errors.isEmpty() && version > latestGenerator()) {
-      errors.add(
-          "--generator: version " + version + " needs built-in environments; use --generator 1");
-    }
-  }
-
   /** Makes paths absolute, and adds an error for each environment that cannot be explored. */
   public void check(List<String> errors) {
     var problems = new Problems();

@@ -22,9 +22,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -122,6 +124,7 @@ public record JudgedTrials(
     List<SkippedScenario> skipped = new ArrayList<>();
     int planned = 0;
     int failed = 0;
+    Set<String> counted = new HashSet<>();
     for (Path folder : folders) {
       TrialResults.Stored stored =
           hasResults(folder) ? TrialResults.read(folder) : withoutResults(folder);
@@ -134,6 +137,15 @@ public record JudgedTrials(
         }
         // Only the name counts, so that a damaged file cannot point outside the folder.
         Path run = folder.resolve(Path.of(trial.folder()).getFileName());
+        if (!counted.add(
+            run.getFileName()
+                + new RunFolder(run)
+                    .sha256()
+                    .orElseGet(() -> run.toAbsolutePath().normalize().toString()))) {
+          // The folder is named twice, or is a copy of another.
+          planned--;
+          continue;
+        }
         Optional<JudgedRun> judged = JudgedRun.of(run, replacement, errors);
         if (judged.isPresent()) {
           each.accept(judged.get());

@@ -47,12 +47,6 @@ class CertifiedClaimsTest {
     return CertifiedSample.verify(certificate, folder.resolve("new.pub"));
   }
 
-  private void allowLoss() throws IOException {
-    Path scenario = folder.resolve("cut.yaml");
-    Files.writeString(
-        scenario, Files.readString(scenario).replaceFirst(" *acknowledged-writes-lost.*\n", ""));
-  }
-
   private static void assertRefused(Called called, String... words) {
     assertThat(called.exitCode()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(called.error()).hasLineCount(1).contains(words);
@@ -61,7 +55,7 @@ class CertifiedClaimsTest {
   @Test
   void a_loss_that_the_objective_does_not_forbid_is_stated_and_changes_no_exit_code()
       throws IOException {
-    allowLoss();
+    sample.allowingLoss();
     change(folder.resolve("goal.yaml"), "6.5s", "20s");
     change(folder.resolve("goal.yaml"), "misses-allowed: 1", "");
     Path state = folder.resolve("fresh");
@@ -333,7 +327,7 @@ class CertifiedClaimsTest {
               server node2 node2:5432 check port 8008
               server node3 node3:5432 check port 8008
             """);
-    allowLoss();
+    sample.allowingLoss();
     change(folder.resolve("shop.yaml"), "fall: 2", "configuration-file: haproxy.cfg");
     change(folder.resolve("goal.yaml"), "6.5s", "20s");
     change(folder.resolve("goal.yaml"), "misses-allowed: 1", "");
@@ -359,7 +353,7 @@ class CertifiedClaimsTest {
   @Test
   void an_inconclusive_verdict_is_not_contradicted_by_its_figure() throws IOException {
     change(folder.resolve("cut.yaml"), "writers: 1", "writers: 1, long-sessions: 1");
-    allowLoss();
+    sample.allowingLoss();
     change(folder.resolve("cut.yaml"), "power-off: leader", "wait: 1s");
     change(folder.resolve("cut.yaml"), "- expect: { leader: another-node }\n    within: 40s", "");
     change(folder.resolve("goal.yaml"), "writes-out: { at-most", "old-sessions-closed: { within");

@@ -106,4 +106,12 @@ public record CertifiedSample(Path folder) {
     assertThat(text).contains(from);
     Files.writeString(file, text.replace(from, to));
   }
+
+  /** Removes the scenario's ban on lost writes, so that a new certification can be shown. */
+  public CertifiedSample allowingLoss() throws IOException {
+    Path scenario = folder.resolve("cut.yaml");
+    Files.writeString(
+        scenario, Files.readString(scenario).replaceFirst(" *acknowledged-writes-lost.*\n", ""));
+    return this;
+  }
 }

@@ -41,7 +41,7 @@ class CurrentPageTest {
             "shown in simulation",
             "not recorded",
             "This page was generated from it later");
-    Called verified = CertifiedSample.verify(page, key);
+    Called verified = CertifiedSample.verify(page, key, "--without-files");
     assertThat(verified.exitCode()).as(verified.error()).isZero();
     assertThat(verified.output()).doesNotContain("written by another version");
 

@@ -73,17 +73,23 @@ class StatedLossTest {
   @Test
   void the_headline_names_the_promise_and_the_loss_but_not_the_title() throws IOException {
     Files.writeString(sample.run(1).resolve("page.html"), "<h1>Held</h1>");
-    Called signed = sample.certify(sample.state());
+    assertThat(Called.with("show", sample.state().toString()).error()).isEmpty();
+    change(folder.resolve("goal.yaml"), "6.5s", "20s");
+    change(folder.resolve("goal.yaml"), "misses-allowed: 1", "");
+    Path state = folder.resolve("fresh");
+
+    Called signed = sample.allowingLoss().certify(state);
+
     assertThat(signed.exitCode()).as(signed.error()).isZero();
     String headline =
-        "<h1>Shown in simulation: writes-out at most 6.5 s in 50 % of trials, but acknowledged"
-            + " writes were lost</h1>";
+        "<h1>Shown in simulation: writes-out at most 20 s in 50 % of trials and leaders-at-once at"
+            + " most 1 in every trial, but 120 acknowledged writes were lost</h1>";
     String title = "own words and not checked: ";
-    assertThat(sample.state().resolve("page.html"))
+    assertThat(state.resolve("page.html"))
         .content()
         .contains("<header class=\"inconclusive\">\n" + headline, title)
         .containsPattern("seed 1: held, [^<]*; " + LOSS);
-    assertThat(sample.state().resolve("certificate.html"))
+    assertThat(state.resolve("certificate.html"))
         .content()
         .contains(headline, title, "<p class=\"verdict\"><strong class=\"badge qualified");
     assertThat(sample.run(1).resolve("page.html")).content().contains(HELD);
@@ -91,6 +97,7 @@ class StatedLossTest {
 
   @Test
   void a_shard_states_the_loss_in_each_trial_and_at_its_end() throws IOException {
+    sample.allowingLoss();
     Path shard = folder.resolve("shard");
     Called called = certify(shard);
     assertThat(called.exitCode()).as(called.error()).isZero();
