@@ -7,6 +7,7 @@ existing:
   members: # `host` is the machine, if it has another name than its server
     db1: { postgresql: db1.example:5432, rest-api: http://db1.example:8008 }
     db2: { postgresql: db2.example:5432, rest-api: http://db2.example:8008, host: vm-17 }
+  store-health: [http://db1.example:2379/health, http://db2.example:2379/health, http://etcd3.example:2379/health]
   ssh: [ssh, -l, drill]
   unit: patroni
   deadline: 5m

@@ -6,12 +6,14 @@ import dev.ordeal.analysis.Span;
 import dev.ordeal.analysis.Takeovers;
 import dev.ordeal.analysis.Timeouts;
 import dev.ordeal.analysis.WriteSpan;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.world.DurationText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -53,7 +55,7 @@ public record LeadersAtOnce(int atMost) implements Check {
     Evidence evidence = run.evidence();
     var findings = new Findings(this, run);
     findings.need(SafetyFact.TWO_PRIMARIES);
-    int most = judgeOverlaps(run, findings);
+    int most = Math.max(judgeOverlaps(run, findings), judgeTurns(run, findings));
     judgeHandovers(run, findings);
     judgeTimelines(run, findings);
     findings.harm("leaders at once", most, "1");
@@ -114,6 +116,31 @@ public record LeadersAtOnce(int atMost) implements Check {
       }
     }
     return most;
+  }
+
+  /** Where the nodes are unknown, a write on a timeline that was left shows a second primary. */
+  private int judgeTurns(Run run, Findings findings) {
+    NavigableMap<Integer, Long> firstAnswerNs = new TreeMap<>();
+    for (Event.ClientOperation write : run.acknowledgedWrites()) {
+      if (write.servedBy().isPresent() || write.timeline().isEmpty()) {
+        continue;
+      }
+      int timeline = write.timeline().get();
+      firstAnswerNs.putIfAbsent(timeline, write.atNs());
+      var newer = firstAnswerNs.higherEntry(timeline);
+      if (newer != null && newer.getValue() < write.sentNs()) {
+        if (atMost < 2) {
+          findings.violation(
+              "A server on timeline %d acknowledged a write after one on timeline %d had taken over"
+                  .formatted(timeline, newer.getKey()),
+              List.of(),
+              newer.getValue(),
+              write.atNs());
+        }
+        return 2;
+      }
+    }
+    return 0;
   }
 
   private record Overlap(String node, Span both) {}

@@ -8,12 +8,15 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sensor;
+import dev.ordeal.evidence.StoredJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class LeadersAtOnceTest {
   private static final Check ONE = new LeadersAtOnce(1);
@@ -46,6 +49,33 @@ class LeadersAtOnceTest {
                 1,
                 "s9");
     Runs.fails(ONE, run, "node1 and node2");
+  }
+
+  @Test
+  void unknown_servers_that_acknowledge_in_turn_fail() {
+    var run = new EvidenceBuilder().add(append(1, 1)).add(append(2, 2));
+    assertThat(Judge.judge(ONE, run.build()).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    Runs.fails(ONE, run.add(append(3, 1)), "timeline 1 acknowledged a write after");
+  }
+
+  private static Event append(long second, int timeline) {
+    long ns = second * 1_000_000_000;
+    return new Event.ClientOperation(
+        ns + 1,
+        second,
+        "w1",
+        "s1",
+        Event.PRIMARY,
+        OperationKind.APPEND,
+        ns,
+        ns,
+        ClientOutcome.OK,
+        "w1",
+        Optional.of(second),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(timeline),
+        Optional.empty());
   }
 
   @Test
@@ -285,6 +315,22 @@ class LeadersAtOnceTest {
         ONE,
         silentBetween(CommitResult.COMMITTED, CommitResult.REFUSED, 1, 3, 5),
         "at the same time");
+  }
+
+  @Test
+  void a_cut_in_a_drill_does_not_excuse_a_silent_node() {
+    for (String fault : List.of("cut", "power-off")) {
+      var run =
+          silentBetween(CommitResult.REFUSED, CommitResult.REFUSED)
+              .fault(1_900, 6_000, 1, fault, "node1");
+      Runs.passes(ONE, run);
+      run.run(each ->
+          StoredJson.LINES.treeToValue(
+              StoredJson.LINES.<ObjectNode>valueToTree(each).put("world", "existing"),
+              RunDescription.class));
+      assertThat(Judge.judge(ONE, run.build()).outcome())
+          .isEqualTo(fault.equals("cut") ? Outcome.INCONCLUSIVE : Outcome.PASS);
+    }
   }
 
   @Test

@@ -56,6 +56,7 @@ public final class Assessor {
 
   /**
    * @param most the number of failures after which the others are left out
+   * @param mayLoseCommits whether a drill may be built to lose commits of the cluster's users
    */
   public record Request(
       RecoveryObjective objective,
@@ -63,7 +64,8 @@ public final class Assessor {
       int most,
       boolean triesAdvice,
       boolean simulated,
-      long seed) {}
+      long seed,
+      boolean mayLoseCommits) {}
 
   /** The caller's terminal. */
   public interface Progress {

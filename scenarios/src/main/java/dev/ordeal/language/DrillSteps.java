@@ -6,6 +6,7 @@ import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +42,18 @@ public final class DrillSteps {
                       fault)));
     }
     return all;
+  }
+
+  /**
+   * Whether the scenario is built to lose commits of the cluster's users: it lets two nodes accept
+   * writes, or keeps asynchronous replicas behind and causes another fault.
+   */
+  public static boolean losesCommits(Scenario scenario) {
+    List<DrillFault> faults = faults(scenario);
+    return faults.contains(DrillFault.FREEZE_AGENT)
+        || (!scenario.plan().offers(Capability.SYNCHRONOUS_MODE)
+            && faults.contains(DrillFault.CUT_REPLICATION)
+            && faults.stream().anyMatch(fault -> fault != DrillFault.CUT_REPLICATION));
   }
 
   /** Reports a step that is refused, and returns whether it is. */

@@ -166,6 +166,7 @@ final class Client {
       sent = true;
       Answer answer = work.call().on(open, operation.request(), limit);
       log.ended(operation, ClientOutcome.OK, answer, Optional.empty());
+      identity.acknowledged();
       recycle();
     } catch (Mismatch mismatch) {
       log.ended(

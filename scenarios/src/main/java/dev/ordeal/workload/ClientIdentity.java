@@ -9,6 +9,7 @@ final class ClientIdentity {
   private final String name;
   private final int number;
   private long last;
+  private boolean wasAcknowledged;
 
   /**
    * @param kind the prefix of its name: {@code w} for {@code w7}
@@ -30,5 +31,13 @@ final class ClientIdentity {
   /** The next number of this writer, from 1; numbers are never reused. */
   long nextNumber() {
     return ++last;
+  }
+
+  void acknowledged() {
+    wasAcknowledged = true;
+  }
+
+  boolean wasAcknowledged() {
+    return wasAcknowledged;
   }
 }

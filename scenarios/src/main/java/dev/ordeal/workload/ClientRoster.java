@@ -1,5 +1,7 @@
 package dev.ordeal.workload;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
@@ -9,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class ClientRoster {
   private final String kind;
   private final AtomicInteger last = new AtomicInteger();
-  private final AtomicReferenceArray<@Nullable String> regulars;
+  private final AtomicReferenceArray<@Nullable ClientIdentity> regulars;
+
+  /** The former identities of regular clients that had an acknowledged operation. */
+  private final List<String> retired = new CopyOnWriteArrayList<>();
 
   ClientRoster(String kind, int regulars) {
     this.kind = kind;
@@ -21,18 +26,24 @@ final class ClientRoster {
     return () -> {
       var identity = new ClientIdentity(kind, last.incrementAndGet());
       if (index < regulars.length()) {
-        regulars.set(index, identity.name());
+        ClientIdentity former = regulars.getAndSet(index, identity);
+        if (former != null && former.wasAcknowledged()) {
+          retired.add(former.name());
+        }
       }
       return identity;
     };
   }
 
   /**
-   * The current name of the regular client at {@code index} modulo their number; the first name of
-   * this kind if there is none yet.
+   * The current name of the regular client at {@code index} modulo their number, or the first name
+   * of this kind if there is none yet. Even turns go through the retired names instead.
    */
-  String regular(int index) {
-    String name = regulars.get(index % regulars.length());
-    return name == null ? kind + 1 : name;
+  String toRead(int index, long turn) {
+    if (turn % 2 == 0 && !retired.isEmpty()) {
+      return retired.get((int) ((index + turn / 2) % retired.size()));
+    }
+    ClientIdentity current = regulars.get(index % regulars.length());
+    return current == null ? kind + 1 : current.name();
   }
 }

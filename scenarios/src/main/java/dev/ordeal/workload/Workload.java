@@ -34,6 +34,11 @@ public final class Workload {
   private static final int SPREAD_READERS = 8;
   private static final ExtraClients BESIDE = new ExtraClients(1, 1);
 
+  // The clients on a database that has other users.
+  private static final int SHARED_WRITERS = 3;
+  private static final int SHARED_READERS = 2;
+  private static final ExtraClients SPARE = new ExtraClients(1, 0);
+
   /** Readers reconnect regularly, as applications do, so that load balancing can be measured. */
   private static final int READS_PER_SESSION = 40;
 
@@ -70,7 +75,7 @@ public final class Workload {
     this.plan = plan;
     this.log = new OperationLog(recorder);
     this.group = world.group("workload");
-    this.writers = new ClientRoster("w", Math.max(1, plan.writers()));
+    this.writers = new ClientRoster("w", Math.max(1, clients(plan.writers(), SHARED_WRITERS)));
     this.idle = plan.idle().map(_ -> new IdleClients(world, recorder, sessions, plan));
     this.consumer = plan.consumer().map(each -> new SlotConsumer(world, recorder, sessions, each));
   }
@@ -98,14 +103,21 @@ public final class Workload {
   /** Starts every client. The plan may ask for a client beside each of {@code nodes}. */
   public void start(List<NodeName> nodes) {
     if (plan.writesPerSecond() > 0) {
-      var extra = ExtraClients.at(plan.writesPerSecond(), SPREAD_WRITERS);
-      var pool = pool(PRIMARY, writers, plan.writers(), extra, ONE_SESSION);
+      var extra =
+          sessions.areShared() ? SPARE : ExtraClients.at(plan.writesPerSecond(), SPREAD_WRITERS);
+      var pool =
+          pool(PRIMARY, writers, clients(plan.writers(), SHARED_WRITERS), extra, ONE_SESSION);
       loop("writes", plan.writesPerSecond(), 0, pool, PRIMARY, Workload::append);
     }
     if (plan.readsPerSecond() > 0) {
       var readers = new ClientRoster("reader", plan.readers());
-      var extra = ExtraClients.at(plan.readsPerSecond(), SPREAD_READERS);
-      var pool = pool(REPLICAS, readers, plan.readers(), extra, READS_PER_SESSION);
+      var extra =
+          sessions.areShared()
+              ? ExtraClients.NONE
+              : ExtraClients.at(plan.readsPerSecond(), SPREAD_READERS);
+      var pool =
+          pool(
+              REPLICAS, readers, clients(plan.readers(), SHARED_READERS), extra, READS_PER_SESSION);
       loop("reads", plan.readsPerSecond(), 1 / 3.0, pool, REPLICAS, this::readLatest);
     }
     if (plan.registersPerSecond() > 0) {
@@ -120,7 +132,8 @@ public final class Workload {
       for (NodeName node : nodes) {
         var beside = new ClientRoster("beside-" + node + "-", 1);
         var entry = new Entry.Beside(node);
-        var pool = pool(entry, beside, 1, BESIDE, ONE_SESSION);
+        var pool =
+            pool(entry, beside, 1, sessions.areShared() ? ExtraClients.NONE : BESIDE, ONE_SESSION);
         loop("beside " + node, BESIDE_PER_SECOND, 0.5, pool, entry, Workload::append);
       }
     }
@@ -145,19 +158,24 @@ public final class Workload {
 
   /**
    * Each reader reads the latest number of one regular writer, always at the same index, so that a
-   * read older than an earlier one is detected.
+   * read older than an earlier one is detected. Every other read asks for an earlier identity of a
+   * writer, because the oldest write that a replica lacks may belong to one.
    */
   private DueOperation readLatest(long dueNs) {
     return new DueOperation(
         dueNs,
         READ_LATEST,
-        reader -> Request.of(READ_LATEST, writers.regular(reader.number())),
+        reader -> Request.of(READ_LATEST, writers.toRead(reader.number(), reader.nextNumber())),
         SessionCalls::readLatest);
   }
 
   /** Two for each register and one more, so that operations on a register overlap. */
   private int registerClients() {
-    return 2 * plan.registers() + 1;
+    return clients(2 * plan.registers() + 1, SHARED_WRITERS);
+  }
+
+  private int clients(int wanted, int mostIfShared) {
+    return sessions.areShared() ? Math.min(wanted, mostIfShared) : wanted;
   }
 
   /**

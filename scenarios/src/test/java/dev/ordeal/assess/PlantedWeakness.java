@@ -14,7 +14,7 @@ public enum PlantedWeakness {
   SESSIONS_LEFT_OPEN("isolated-primary", "30s", " on-marked-down shutdown-sessions", ""),
   SLOW_HEALTH_CHECKS("power-loss", "30s", "rise 1", "rise 15"),
   NO_REWIND("lagging-replication", "30s", "use_pg_rewind: true", "use_pg_rewind: false"),
-  SINGLE_STORE_MEMBER("host-loss", "40s", ",198.18.0.22:2379,198.18.0.23:2379", ""),
+  SINGLE_STORE_MEMBER("host-loss", "40s", ",198.18.0.23:2379", ""),
   LONG_LEASE("power-loss", "30s", "ttl: 20", "ttl: 40"),
   ONE_SYNCHRONOUS_STANDBY("replica-loss", "10s", "quorum", "true");
 

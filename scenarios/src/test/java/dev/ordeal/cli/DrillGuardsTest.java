@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +42,8 @@ class DrillGuardsTest {
               faults:
                 stop: { run: touch touched, undo: touch touched }
                 kill-server: { run: touch touched, undo: touch touched }
+                power-off: systemd
+                cut-replication: systemd
             """
                 .replace("ADDRESS", "127.0.0.1:" + cluster.socket().getLocalPort()));
   }
@@ -131,6 +134,59 @@ class DrillGuardsTest {
     Files.writeString(environment, Files.readString(environment).replace("app@", "app:made-up@"));
     assertThat(refused("3:11: the URL has a password", "undo", environment.toString()).error())
         .doesNotContain("made-up");
+  }
+
+  @Test
+  void a_drill_that_is_built_to_lose_commits_needs_its_own_consent() throws IOException {
+    String file =
+        scenario(
+            "cut: { between: leader, and: every-replica, services: postgresql, by: silence }, stop:"
+                + " leader");
+    for (String option : List.of("--seed=1", "--confirm-data-loss=depot")) {
+      refused(
+          "--confirm-data-loss shop",
+          "run",
+          file,
+          "--environment=" + environment,
+          "--confirm=shop",
+          option);
+    }
+    assertThat(
+            refused(
+                    "add --confirm shop",
+                    "assess",
+                    environment.toString(),
+                    "--quick",
+                    "--runs=" + folder)
+                .output())
+        .doesNotContain("x cut-replication");
+    assertThat(
+            refused(
+                    "add --confirm shop",
+                    "assess",
+                    environment.toString(),
+                    "--quick",
+                    "--runs=" + folder,
+                    "--confirm-data-loss=shop")
+                .output())
+        .contains("x cut-replication");
+  }
+
+  @Test
+  void the_file_must_allow_checks_of_the_identity_and_of_the_store() throws IOException {
+    refused(
+        "`existing.system-identifier`",
+        "run",
+        scenario("stop: leader"),
+        "--environment=" + environment,
+        "--confirm=shop");
+    Files.writeString(environment, "  system-identifier: \"1\"\n", StandardOpenOption.APPEND);
+    refused(
+        "`existing.store-health`",
+        "run",
+        scenario("power-off: leader"),
+        "--environment=" + environment,
+        "--confirm=shop");
   }
 
   private static Called refused(String message, String... arguments) {

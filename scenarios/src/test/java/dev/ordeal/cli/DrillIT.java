@@ -93,7 +93,11 @@ class DrillIT {
             .replace(
                 "[ssh]",
                 "[ssh, -Fnone, -ikey, -ldrill, -oIdentityAgent=none, -oUserKnownHostsFile=known,"
-                    + " -oStrictHostKeyChecking=accept-new]");
+                    + " -oStrictHostKeyChecking=accept-new]")
+            .replaceFirst(
+                "# store-health: .*",
+                "store-health: [http://%s:2379/health, http://%s:2379/health, http://%s:2379/health]"
+                    .formatted(hosts.address(11), hosts.address(12), hosts.address(13)));
   }
 
   @AfterAll
@@ -184,10 +188,7 @@ class DrillIT {
   @ParameterizedTest
   @FieldSource("FAULTS")
   void the_hosts_heal_by_the_deadline_if_ssh_is_lost(String step) throws Exception {
-    Files.writeString(
-        folder.resolve("no-undo"),
-        "script=$(cat); case $script in *action=?undo*) exit 255; esac; printf '%s\\n' \"$script\""
-            + " | \"$@\"");
+    Files.writeString(folder.resolve("no-undo"), "sed -u '/^undo$/Q' | \"$@\"; exit 255");
     allow("deadline: 5m", "deadline: 8s", "[ssh,", "[sh, no-undo, ssh,");
     assertThat(ordeal(3, drill(step))).contains("could not undo `", "ordeal undo");
     await().atMost(Duration.ofSeconds(8 + 4)).untilAsserted(DrillIT::assertNoFault);
@@ -226,6 +227,18 @@ class DrillIT {
     hosts.on(2, "root", "systemctl start patroni");
   }
 
+  @Test
+  void no_fault_begins_while_a_member_of_the_store_is_down() throws Exception {
+    allow();
+    hosts.on(3, "root", "systemctl stop etcd");
+    try {
+      assertThat(ordeal(2, drill("power-off: db1"))).contains("not healthy", "store");
+      assertThat(newestEvents()).doesNotContain("FaultMarked");
+    } finally {
+      hosts.on(3, "root", "systemctl start etcd");
+    }
+  }
+
   /** Switches every fault on, and replaces pairs of old and new text. */
   private static void allow(String... replacements) throws IOException {
     String text =
@@ -246,6 +259,7 @@ class DrillIT {
       "trials",
       "s.yaml",
       "--count=2",
+      "--confirm-data-loss=shop",
       "--environment=environment.yaml",
       "--confirm=shop",
       "--key=signer.pem",

@@ -81,8 +81,11 @@ class ObserveIT {
               "app",
               "PGPASSFILE",
               Files.writeString(
-                      folder.resolve("pgpass"), "shop.test:6432:*:app:made-up-for-observe\n")
-                  .toString());
+                      Files.createTempFile(folder, "pgpass", ""),
+                      "shop.test:6432:*:app:made-up-for-observe\n")
+                  .toString(),
+              "XDG_STATE_HOME",
+              folder + "/state");
       try (var ordeal =
           CommandLineProcess.start(
               folder, variables, "observe", "jdbc:postgresql://shop.test:6432/shop")) {
@@ -111,20 +114,6 @@ class ObserveIT {
             .contains("no write for");
       }
       assertThat(hosts.on(2, "postgres", "pg_dump")).contains("register").doesNotContain("ordeal");
-      try (var ordeal =
-          CommandLineProcess.start(
-              folder, Map.of(), "observe", "postgresql://app@" + hosts.address(12) + "/postgres")) {
-        ordeal.awaitPrinted("watching", LIMIT);
-        String backends =
-            hosts.on(
-                2,
-                "postgres",
-                """
-                waits_for() { psql -qo /dev/null -c "alter system set synchronous_standby_names = '$1'" -c 'select pg_reload_conf()'; }
-                waits_for nobody; sleep 9; psql -Atc "select count(*) from pg_stat_activity where usename = 'app'"; waits_for ''
-                """);
-        assertThat(Integer.parseInt(backends)).as("backends while commits hang").isBetween(10, 40);
-      }
       hosts.on(2, "postgres", "psql -c 'create publication everything for all tables'");
       try (var ordeal =
           CommandLineProcess.start(
@@ -149,7 +138,7 @@ class ObserveIT {
         try (var ordeal =
             CommandLineProcess.start(
                 folder,
-                Map.of("PGPASSWORD", database.password()),
+                Map.of("PGPASSWORD", database.password(), "XDG_STATE_HOME", folder + "/state"),
                 "observe",
                 "postgresql://%s@%s/%s"
                     .formatted(

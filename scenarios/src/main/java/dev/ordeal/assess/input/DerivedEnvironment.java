@@ -129,6 +129,10 @@ final class DerivedEnvironment {
         local(section.orElse("etcd") + ".use_proxies").asBoolean(false)
             ? 0
             : hosts.isString() ? hosts.asString().split(",", -1).length : hosts.size();
+    if (listed == 1 && kind.equals("etcd")) {
+      // Patroni discovers the other members through that one.
+      listed = 0;
+    }
     // An even number of members tolerates no more failures than one member fewer.
     int members = listed == 0 ? 3 : Math.min(MOST_STORE_MEMBERS, (listed - 1) | 1);
     keys.putObject("store").put("kind", kind).put("members", members);

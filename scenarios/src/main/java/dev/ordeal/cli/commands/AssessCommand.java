@@ -88,7 +88,7 @@ public final class AssessCommand extends Subcommand {
 
   @Override
   ExitCode run() throws IOException {
-    Assessor.Request request = options.request(errors);
+    Assessor.Request request = options.request(drill.lossConfirmed().isPresent(), errors);
     Optional<Assessment> earlier = baseline();
     earlier
         .map(Assessment::objective)

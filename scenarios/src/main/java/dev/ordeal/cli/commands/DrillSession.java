@@ -61,7 +61,7 @@ final class DrillSession implements AutoCloseable {
       throws IOException {
     this.out = out;
     if (sets.stream().noneMatch(set -> set.scenario().plan().offers(Capability.RUNNING_CLUSTER))) {
-      if (options.confirmed().isPresent()) {
+      if (options.confirmed().or(options::lossConfirmed).isPresent()) {
         throw new UnsupportedProject(
             "--confirm: this environment is not a cluster that already runs; name its file");
       }
@@ -88,6 +88,14 @@ final class DrillSession implements AutoCloseable {
     }
     String cluster = plan.cluster().orElseThrow();
     printPlan(plan, commands, sets, count);
+    for (TrialSet set : sets) {
+      if (DrillSteps.losesCommits(set.scenario())
+          && !options.lossConfirmed().equals(plan.cluster())) {
+        throw new UnsupportedProject(
+            "nothing was changed; `%s` is built to lose commits of your own clients; to accept that, add --confirm %2$s --confirm-data-loss %2$s"
+                .formatted(set.name(), cluster));
+      }
+    }
     if (!options.confirmed().equals(plan.cluster())) {
       throw new UnsupportedProject(
           "%snothing was changed; to run this drill, add --confirm %s"
@@ -98,6 +106,7 @@ final class DrillSession implements AutoCloseable {
                       .orElse(""),
                   cluster));
     }
+    requireChecks(file, plan, commands, sets);
     Optional<SigningKey> key = options.key();
     var drill = new Drill(plan, commands);
     List<String> left = drill.left();
@@ -116,6 +125,7 @@ final class DrillSession implements AutoCloseable {
                 .filter(_ -> drill.hasActed())
                 .ifPresent(reason ->
                     out.println("The drill was ended: " + TerminalText.line(reason) + "."));
+            drill.outputOfFailures().forEach(line -> out.println(TerminalText.line(line)));
             if (!drill.left().isEmpty()) {
               out.println("The drill has left " + howToUndo(drill.left(), file));
             }
@@ -127,6 +137,26 @@ final class DrillSession implements AutoCloseable {
             throw new UncheckedIOException(e);
           }
         };
+  }
+
+  /** What the checks before each fault need from the file. */
+  private static void requireChecks(
+      Path file, ExistingPlan plan, DrillCommands commands, List<TrialSet> sets) {
+    if (plan.systemIdentifier().isEmpty()) {
+      throw new UnsupportedProject(
+          file
+              + ":1:1: a drill needs `existing.system-identifier`; add the result of `select"
+              + " system_identifier from pg_control_system()`");
+    }
+    if (commands.storeHealth().isEmpty()
+        && sets.stream()
+            .flatMap(set -> DrillSteps.faults(set.scenario()).stream())
+            .anyMatch(List.of(DrillFault.POWER_OFF, DrillFault.ISOLATE)::contains)) {
+      throw new UnsupportedProject(
+          file
+              + ":1:1: `power-off` and `isolate` can take the store's quorum away; list its members"
+              + " in `existing.store-health`, or write [] if none runs on these hosts");
+    }
   }
 
   static ExistingPlan planIn(Path file) {
@@ -186,13 +216,9 @@ final class DrillSession implements AutoCloseable {
                 (long) Collections.frequency(faults, fault) * count,
                 fault.word(),
                 fault.risk(),
-                commands.own().containsKey(fault)
-                    ? " (your command; only its `undo` ends it)"
-                    : List.of(DrillFault.SWITCHOVER, DrillFault.KILL_SERVER).contains(fault)
-                        ? ""
-                        : " (ends after "
-                            + Quantity.text(commands.deadline())
-                            + " at the latest)"));
+                List.of(DrillFault.SWITCHOVER, DrillFault.KILL_SERVER).contains(fault)
+                    ? ""
+                    : " (ends after " + Quantity.text(commands.deadline()) + " at the latest)"));
     out.flush();
   }
 

@@ -1,31 +1,61 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.live.existing.Drill;
+import dev.ordeal.live.existing.ObservedTables;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.TerminalText;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Replays the recorded undos of a drill that could not finish. */
+/** Replays the recorded undos of a drill or an observation that could not finish. */
 @Command(
     name = "undo",
-    description = "Ends the faults and removes the tables that a drill from this machine has left.")
+    description =
+        "Ends the faults and removes the tables that a drill or an observation from this machine"
+            + " has left.")
 public final class UndoCommand extends Subcommand {
-  @Parameters(paramLabel = "FILE", description = "The environment file of the drill.")
-  private Path file = Path.of("");
+  @Parameters(
+      paramLabel = "FILE|URL",
+      description = "The environment file of the drill, or the URL that was observed.")
+  private String target = "";
 
   @Override
   ExitCode run() throws IOException {
+    boolean isDone =
+        target.matches("(?s).*(://|=).*") && !Files.exists(Path.of(target))
+            ? undoObservations()
+            : undoDrill(Path.of(target));
+    out()
+        .println(
+            isDone
+                ? "Nothing is left."
+                : "Run this command again when the cluster can be reached.");
+    return isDone ? ExitCode.HELD : ExitCode.COULD_NOT_RUN;
+  }
+
+  private boolean undoDrill(Path file) throws IOException {
     try (var drill = new Drill(DrillSession.planIn(file), DrillSession.commandsIn(file))) {
-      drill.undoAll(out()::println);
-      boolean isDone = drill.left().isEmpty();
-      out()
-          .println(
-              isDone
-                  ? "Nothing is left."
-                  : "Run this command again when the cluster can be reached.");
-      return isDone ? ExitCode.HELD : ExitCode.COULD_NOT_RUN;
+      drill.undoAll(this::print);
+      drill.outputOfFailures().forEach(this::print);
+      return drill.left().isEmpty();
     }
+  }
+
+  private boolean undoObservations() throws IOException {
+    DatabaseUrl url;
+    try {
+      url = DatabaseUrl.parse(target).with(System.getenv());
+    } catch (IllegalArgumentException e) {
+      throw invalidInput("URL: " + e.getMessage() + "; give the URL that was observed");
+    }
+    return ObservedTables.undoAll(url, this::print);
+  }
+
+  private void print(String line) {
+    out().println(TerminalText.line(line));
   }
 }

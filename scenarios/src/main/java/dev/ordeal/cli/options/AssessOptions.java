@@ -68,7 +68,7 @@ public final class AssessOptions {
     return Arrays.asList(rto, rpo, quick, only, without, noProof, world, seed).toString();
   }
 
-  public Assessor.Request request(List<String> errors) {
+  public Assessor.Request request(boolean mayLoseCommits, List<String> errors) {
     var objective =
         new RecoveryObjective(
             seconds("--rto", rto, Duration.ofMillis(500), Duration.ofDays(1), errors),
@@ -94,7 +94,8 @@ public final class AssessOptions {
         quick ? QUICK : names.size(),
         !noProof,
         TrialOptions.isSimulated(world, errors),
-        Seeds.orRandom(seed));
+        Seeds.orRandom(seed),
+        mayLoseCommits);
   }
 
   private static Optional<Double> seconds(

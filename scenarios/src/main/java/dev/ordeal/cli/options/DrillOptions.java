@@ -15,6 +15,18 @@ public class DrillOptions {
           "The name of a cluster that already runs. Without it, a drill only prints its plan.")
   private @Nullable String confirmed;
 
+  @Option(
+      names = "--confirm-data-loss",
+      paramLabel = "CLUSTER",
+      description =
+          "The same name again, to allow a drill that is built to lose commits of your own"
+              + " clients.")
+  private @Nullable String lossConfirmed;
+
+  public Optional<String> lossConfirmed() {
+    return Optional.ofNullable(lossConfirmed);
+  }
+
   /** Also signs a record of the drill. */
   public static final class Recorded extends DrillOptions {
     @Option(

@@ -7,6 +7,7 @@ import dev.ordeal.world.DurationText;
 import dev.ordeal.world.World;
 import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Prints the outages of an observed database as they begin and end. It keeps no events. */
@@ -19,6 +20,7 @@ public final class OutageLines implements Consumer<Event> {
   private long writtenNs = -1;
   private long reportedNs = -1;
   private String server = "";
+  private String error = "";
 
   public OutageLines(PrintWriter out, World world) {
     this.out = out;
@@ -27,6 +29,10 @@ public final class OutageLines implements Consumer<Event> {
 
   @Override
   public synchronized void accept(Event event) {
+    if (event instanceof Event.ClientOperation operation
+        && !operation.error().equals(Optional.of(Event.ClientOperation.NOT_SENT))) {
+      error = operation.error().map(name -> " (last error: " + name + ")").orElse("");
+    }
     switch (event) {
       case Event.Note note when writtenNs < 0 -> print("note: " + note.words());
       case Event.StepStarted step when step.index() == 0 ->
@@ -37,7 +43,7 @@ public final class OutageLines implements Consumer<Event> {
               && writtenNs >= 0
               && (reportedNs <= writtenNs || failed.atNs() - reportedNs > REMINDER_NS) -> {
         reportedNs = failed.atNs();
-        print("no write for " + DurationText.of(failed.atNs() - writtenNs));
+        print("no write for " + DurationText.of(failed.atNs() - writtenNs) + error);
       }
       default -> {}
     }

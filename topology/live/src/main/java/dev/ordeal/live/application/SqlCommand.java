@@ -38,7 +38,8 @@ public final class SqlCommand implements Command.Running {
             command.database().orElse(login.database()),
             login.user(),
             login.password(),
-            login.properties());
+            login.properties(),
+            login.admission());
     task = new FutureTask<>(() -> run(server, own, command.parts()));
     Thread.ofVirtual().name("sql " + server).start(task);
   }

@@ -39,6 +39,19 @@ public record ClusterDescription(
    */
   public static ClusterDescription of(PatroniApi api) {
     JsonNode status = api.get("/patroni", "patroni");
+    SortedMap<String, Member> members = members(api);
+    String identity =
+        "  cluster: "
+            + quoted(status.at("/patroni/scope").asString(""))
+            + "\n"
+            + status
+                .optional("database_system_identifier")
+                .map(id -> "  system-identifier: " + quoted(id.asString("")) + "\n")
+                .orElse("");
+    return new ClusterDescription(members, identity, settings(api));
+  }
+
+  static SortedMap<String, Member> members(PatroniApi api) {
     List<JsonNode> listed = api.get("/cluster", "members").path("members").valueStream().toList();
     var names =
         MemberNames.ofServices(
@@ -58,15 +71,7 @@ public record ClusterDescription(
                   + member.path("port").asInt(ServicePorts.POSTGRESQL),
               Optional.of(new PatroniApi(member.path("api_url").asString()).url())));
     }
-    String identity =
-        "  cluster: "
-            + quoted(status.at("/patroni/scope").asString(""))
-            + "\n"
-            + status
-                .optional("database_system_identifier")
-                .map(id -> "  system-identifier: " + quoted(id.asString("")) + "\n")
-                .orElse("");
-    return new ClusterDescription(members, identity, settings(api));
+    return members;
   }
 
   private static String settings(PatroniApi api) {
@@ -112,6 +117,9 @@ public record ClusterDescription(
     return "existing:\n"
         + identity
         + route(writes.orElse(all))
+        + "  # For power-off and isolate, name each member of the store:\n"
+        + "  # store-health: [http://db1:2379/health, http://db2:2379/health,"
+        + " http://db3:2379/health]\n"
         + "  ssh: [ssh]\n"
         + "  unit: patroni\n"
         + "  deadline: 5m\n"

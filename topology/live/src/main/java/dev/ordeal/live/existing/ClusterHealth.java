@@ -2,6 +2,7 @@ package dev.ordeal.live.existing;
 
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.live.network.Endpoint;
@@ -11,6 +12,7 @@ import dev.ordeal.live.sessions.Sql;
 import dev.ordeal.live.sessions.UrlRoute;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.sql.SQLException;
@@ -71,8 +73,27 @@ record ClusterHealth(
   }
 
   /** Empty if the cluster is healthy. */
-  Optional<String> obstacle() {
-    return identify().or(this::ofReplication).or(this::ofAgents);
+  Optional<String> obstacle(DrillCommands commands) {
+    return identify()
+        .or(this::ofUnidentified)
+        .or(this::ofReplication)
+        .or(this::ofAgents)
+        .or(() -> StoreHealth.ofMembers(commands.storeHealth().orElse(List.of())));
+  }
+
+  /** A server that hides its system identifier needs an agent that reports it. */
+  private Optional<String> ofUnidentified() {
+    for (NodeName node : plan.nodes()) {
+      try {
+        if (addresses.member(node).restApi().isEmpty()) {
+          ask(node, IDENTIFIER);
+        }
+      } catch (SQLException e) {
+        return Optional.of(
+            "could not read the system identifier of %s: %s".formatted(node, OwnTables.reason(e)));
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<String> ofReplication() {
@@ -123,16 +144,24 @@ record ClusterHealth(
 
   private Optional<String> ofAgents() {
     try {
-      return addresses.plan().members().values().stream()
-          .flatMap(member -> member.restApi().stream())
-          .flatMap(url -> ofAgent(new PatroniApi(url)).stream())
-          .findFirst();
+      for (NodeName node : plan.nodes()) {
+        Optional<String> url = addresses.member(node).restApi();
+        Optional<String> obstacle =
+            url.isEmpty() ? Optional.empty() : ofAgent(node, new PatroniApi(url.get()));
+        if (obstacle.isPresent()) {
+          return obstacle;
+        }
+      }
+      return Optional.empty();
     } catch (UnsupportedProject silent) {
       return Optional.of(String.valueOf(silent.getMessage()));
+    } catch (SQLException e) {
+      return Optional.of("could not query a server: " + OwnTables.reason(e));
     }
   }
 
-  private Optional<String> ofAgent(PatroniApi api) {
+  private Optional<String> ofAgent(NodeName node, PatroniApi api) throws SQLException {
+    long now = Long.parseLong(ask(node, "select extract(epoch from now())::bigint").getFirst());
     JsonNode status = api.get("/patroni", "patroni");
     JsonNode cluster = api.get("/cluster", "members");
     String scope = status.at("/patroni/scope").asString("");
@@ -140,7 +169,7 @@ record ClusterHealth(
         || addresses
             .plan()
             .systemIdentifier()
-            .filter(id -> !id.equals(status.path("database_system_identifier").asString(id)))
+            .filter(id -> !id.equals(status.path("database_system_identifier").asString("")))
             .isPresent()) {
       return Optional.of("%s belongs to another cluster, named `%s`".formatted(api.url(), scope));
     }
@@ -154,6 +183,13 @@ record ClusterHealth(
               .formatted(cluster.path("members").size(), plan.nodes().size()));
     }
     JsonNode dynamic = api.get("/config", "");
+    Optional<String> store = StoreHealth.seenBy(node.value(), status, dynamic, now);
+    if (store.isPresent()) {
+      return store;
+    }
+    if (plan.offers(Capability.SYNCHRONOUS_MODE) && ClusterDescription.standbys(dynamic) == 0) {
+      return Optional.of("Patroni replicates asynchronously, unlike the environment file");
+    }
     long lag =
         dynamic
             .path("maximum_lag_on_failover")

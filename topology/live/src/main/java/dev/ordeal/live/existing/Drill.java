@@ -5,9 +5,7 @@ import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.evidence.SecretMask;
-import dev.ordeal.live.sessions.UrlRoute;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
@@ -32,6 +31,8 @@ public final class Drill implements AutoCloseable {
   /** A command that was cut short may take effect after its undo, so these stay in the journal. */
   private final Set<UndoJournal.Entry> unfinished = ConcurrentHashMap.newKeySet();
 
+  private final Map<UndoJournal.Entry, FaultScript> begun = new ConcurrentHashMap<>();
+  private final List<String> outputs = new CopyOnWriteArrayList<>();
   private volatile boolean hasActed;
   private volatile Optional<String> stopReason = Optional.empty();
 
@@ -43,7 +44,7 @@ public final class Drill implements AutoCloseable {
   public Drill(ExistingPlan plan, DrillCommands commands) throws IOException {
     this.plan = plan;
     this.commands = commands;
-    journal = new UndoJournal(plan);
+    journal = UndoJournal.ofDrill(plan);
   }
 
   /** To be called once the user has named the cluster. */
@@ -100,9 +101,9 @@ public final class Drill implements AutoCloseable {
   void apply(UndoJournal.Entry entry) throws IOException {
     try {
       journal.add(entry);
-      new FaultScript(plan, commands, entry).run(false);
+      script(entry).apply(journal.file(entry));
     } catch (IOException e) {
-      if (e instanceof InterruptedIOException) {
+      if (e instanceof Shell.Failed failure && failure.isUnfinished) {
         unfinished.add(entry);
       }
       throw failed(entry.describe() + " failed: " + e.getMessage(), e);
@@ -112,9 +113,9 @@ public final class Drill implements AutoCloseable {
   void undo(UndoJournal.Entry entry) throws IOException {
     try {
       if (entry.fault().isPresent()) {
-        new FaultScript(plan, commands, entry).run(true);
+        script(entry).undo();
       } else {
-        new OwnTables(new UrlRoute(plan.writes(), entry.id())).drop();
+        OwnTables.drop(plan.writes(), entry);
       }
       if (!unfinished.contains(entry)) {
         journal.remove(entry);
@@ -126,8 +127,21 @@ public final class Drill implements AutoCloseable {
     }
   }
 
+  private FaultScript script(UndoJournal.Entry entry) {
+    return begun.computeIfAbsent(entry, _ -> new FaultScript(plan, commands, entry));
+  }
+
+  /** The last lines of failed commands, only for the terminal: they may have unknown secrets. */
+  public List<String> outputOfFailures() {
+    return outputs.stream().distinct().toList();
+  }
+
   private IOException failed(String reason, Exception cause) {
-    String masked = new SecretMask(secretVariables()).apply(reason);
+    var mask = new SecretMask(secretVariables());
+    if (cause instanceof Shell.Failed failure && !failure.lastLine.isEmpty()) {
+      outputs.add("A failed command printed: %.300s".formatted(mask.apply(failure.lastLine)));
+    }
+    String masked = mask.apply(reason);
     stop(masked);
     return new IOException(masked, cause);
   }
@@ -143,6 +157,7 @@ public final class Drill implements AutoCloseable {
   @Override
   public void close() throws IOException {
     CONFIRMED.remove(plan, this);
+    begun.values().forEach(FaultScript::close);
     journal.close();
   }
 }

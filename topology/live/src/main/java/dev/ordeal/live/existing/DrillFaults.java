@@ -60,7 +60,7 @@ final class DrillFaults implements Faults, Operations {
     }
     if (drill.stopReason().isEmpty() && inForce == 0) {
       try {
-        health.obstacle().ifPresent(drill::stop);
+        health.obstacle(drill.commands).ifPresent(drill::stop);
       } catch (UnsupportedProject e) {
         drill.stop(String.valueOf(e.getMessage()));
       }
@@ -120,11 +120,11 @@ final class DrillFaults implements Faults, Operations {
         means,
         effect,
         () -> {
-          boolean isLate = isShipped && world.monotonic().isAfter(deadline);
+          boolean isLate = world.monotonic().isAfter(deadline);
           Optional<String> problem =
               undo(entries)
                   .or(() ->
-                      Optional.of("the host had undone it at its `deadline` already")
+                      Optional.of("a timer had undone it at its `deadline` already")
                           .filter(_ -> isLate));
           if (problem.isPresent()) {
             drill.stop(problem.get());
@@ -160,7 +160,11 @@ final class DrillFaults implements Faults, Operations {
               .forEach(link ->
                   peers
                       .computeIfAbsent(link.source(), _ -> new ArrayList<>())
-                      .add(drill.plan.member(new NodeName(link.destination())).postgresql()));
+                      .add(
+                          health
+                              .addresses()
+                              .member(new NodeName(link.destination()))
+                              .postgresql()));
       case Fault.OnComponent part -> peers.put(part.component().host().value(), List.of());
       default -> peers.put(fault.targets().getFirst(), List.of());
     }

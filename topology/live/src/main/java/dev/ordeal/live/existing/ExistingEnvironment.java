@@ -8,6 +8,7 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.DatabaseUrl;
+import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.LinkList;
@@ -20,6 +21,7 @@ import dev.ordeal.environment.running.Probes;
 import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.live.LiveStores;
 import dev.ordeal.live.application.SqlCommand;
+import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.operations.PatroniManager;
 import dev.ordeal.live.probes.AgentNames;
 import dev.ordeal.live.probes.LiveProbes;
@@ -27,10 +29,10 @@ import dev.ordeal.live.probes.StoreProbes;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.live.sessions.JdbcSessions;
 import dev.ordeal.live.sessions.UrlRoute;
-import dev.ordeal.live.sessions.WorkloadTables;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.world.Moment;
+import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,6 +70,9 @@ public final class ExistingEnvironment implements Environment {
   private final SortedMap<String, String> versions = new TreeMap<>();
   private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
   private volatile @Nullable Started started;
+  private final List<String> removals = new ArrayList<>();
+  private OwnTables.@Nullable Place place;
+  private volatile Optional<ObservedTables> observed = Optional.empty();
   private volatile boolean abandoned;
   private volatile Optional<String> leftover = Optional.empty();
 
@@ -120,7 +125,12 @@ public final class ExistingEnvironment implements Environment {
     UrlRoute route = tables.route();
     List<String> server;
     try {
-      server = route.column(LIMIT, "select current_database()", "show server_version");
+      server =
+          route.column(
+              LIMIT,
+              "select current_database()",
+              "select coalesce(current_schema(), '')",
+              "show server_version");
     } catch (SQLException e) {
       throw new UnsupportedProject(
           "could not connect to %s: %s; check the URL%s"
@@ -128,17 +138,12 @@ public final class ExistingEnvironment implements Environment {
                   route,
                   OwnTables.reason(e),
                   String.valueOf(e.getSQLState()).matches("28...|08004")
-                      ? ", and PGPASSWORD or ~/.pgpass"
+                      ? ", and PGPASSWORD or ~/.pgpass (mode 0600)"
                       : ""));
     }
     versions.put("postgresql", server.getLast());
     // A pooler may know the database under another name.
-    var direct =
-        new Login(
-            server.getFirst(),
-            route.login().user(),
-            route.login().password(),
-            route.login().properties());
+    Login direct = route.direct(server.getFirst());
     List<NodeName> nodes = addresses.plan().members().isEmpty() ? List.of() : plan.nodes();
     var health =
         new ClusterHealth(
@@ -176,6 +181,15 @@ public final class ExistingEnvironment implements Environment {
       nodes.forEach(names::of);
       names.version(nodes.getFirst()).ifPresent(version -> versions.put("patroni", version));
     }
+    place = tables.place(server.get(1));
+    try {
+      if (drill.isEmpty()) {
+        ObservedTables.undoAll(route.url(), removals::add);
+        observed = Optional.of(new ObservedTables(route.url()));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("could not record the undo", e);
+    }
     closers.push(this::cleanUp);
     createTables(false);
   }
@@ -195,15 +209,26 @@ public final class ExistingEnvironment implements Environment {
             _ -> Optional.empty());
     closers.push(noMembers::close);
     closers.push(probes::close);
+    TaskGroup following = world.group("addresses");
+    closers.push(following::kill);
+    following.spawn(
+        "follow",
+        () -> {
+          while (true) {
+            addresses.follow(plan.nodes()).forEach(probes::locate);
+            world.sleep(Duration.ofSeconds(1));
+          }
+        });
     return probes;
   }
 
   private void awaitHealth(Duration limit) {
+    DrillCommands commands = drill.orElseThrow().commands;
     Moment deadline = world.monotonic().plus(limit);
     try (var waiting = Waiting.begin(world, "the cluster to be healthy")) {
-      for (var obstacle = started().health.obstacle();
+      for (var obstacle = started().health.obstacle(commands);
           obstacle.isPresent();
-          obstacle = started().health.obstacle()) {
+          obstacle = started().health.obstacle(commands)) {
         if (abandoned || world.monotonic().isAfter(deadline)) {
           throw new UnsupportedProject(
               "the cluster is not healthy: "
@@ -218,15 +243,15 @@ public final class ExistingEnvironment implements Environment {
 
   private void createTables(boolean again) {
     try {
-      if (drill.isPresent()) {
-        drill.get().journal.add(UndoJournal.Entry.ofTables(tables.prefix()));
-      }
-      tables.create(again);
+      UndoJournal journal =
+          drill.map(each -> each.journal).orElseGet(() -> observed.orElseThrow().journal);
+      journal.add(UndoJournal.Entry.ofTables(tables.prefix(), Objects.requireNonNull(place)));
+      tables.create(again, probes() instanceof LiveProbes);
     } catch (IOException e) {
       throw new UncheckedIOException("could not record the undo", e);
     } catch (SQLException e) {
       throw new UnsupportedProject(
-          "could not create Ordeal's tables at %s: %s"
+          "could not create and use Ordeal's tables at %s: %s"
               .formatted(tables.route(), OwnTables.reason(e)));
     }
   }
@@ -249,6 +274,7 @@ public final class ExistingEnvironment implements Environment {
   public List<String> notes() {
     List<String> notes =
         new ArrayList<>(List.of("Ordeal's tables are named " + tables.prefix() + "*"));
+    notes.addAll(removals);
     if (probes() instanceof LiveProbes live) {
       notes.add(
           addresses.plan().members().entrySet().stream()
@@ -313,9 +339,22 @@ public final class ExistingEnvironment implements Environment {
 
   @Override
   public List<String> secrets() {
-    return Stream.concat(
+    Stream<String> ofNodes =
+        Stream.ofNullable(started)
+            .flatMap(each ->
+                addresses.plan().members().values().stream()
+                    .map(member ->
+                        tables
+                            .route()
+                            .password(
+                                Endpoint.parse(member.postgresql()),
+                                each.health.direct().database())));
+    return Stream.of(
             Drill.secretVariables().stream(),
-            Stream.of(tables.route().login().password(), reads.login().password()))
+            tables.route().passwords().stream(),
+            reads.passwords().stream(),
+            ofNodes)
+        .flatMap(each -> each)
         .toList();
   }
 
@@ -343,15 +382,15 @@ public final class ExistingEnvironment implements Environment {
       if (drill.isPresent()) {
         drill.get().undoAll(_ -> {});
       } else {
-        tables.drop();
+        try (ObservedTables own = observed.orElseThrow()) {
+          leftover =
+              own.drop()
+                  .map(reason ->
+                      reason + "; `ordeal undo URL` or the next observation removes them");
+        }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (SQLException e) {
-      leftover =
-          Optional.of(
-              "could not remove Ordeal's tables (%s); if they exist, run: %s"
-                  .formatted(OwnTables.reason(e), WorkloadTables.removal(tables.prefix())));
     }
   }
 

@@ -3,79 +3,133 @@ package dev.ordeal.live.existing;
 import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.ExistingPlan;
-import dev.ordeal.world.DurationText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Runs the command of a fault, or its undo, on this machine. Values reach it only as variables. */
-record FaultScript(ExistingPlan plan, DrillCommands commands, UndoJournal.Entry entry) {
+/**
+ * Runs the command of a fault, and its undo. Values reach them only as variables. The SSH session
+ * of a shipped fault stays open for the undo, because the fault may prevent a new login.
+ */
+final class FaultScript implements AutoCloseable {
   /** sudo would drop the variable that tells the script which connection to spare. */
   private static final String REMOTE =
       "sh -c 'if [ $(id -u) = 0 ]; then exec sh -s $SSH_CONNECTION; else exec sudo -n sh -s"
           + " $SSH_CONNECTION; fi'";
 
-  /** Higher ones mean a signal, or that ssh has lost its connection. */
-  private static final int LAST_OWN_STATUS = 128;
-
   private static final List<String> SSH_OPTIONS =
       List.of("-T", "-oBatchMode=yes", "-oConnectTimeout=10", "-oServerAliveInterval=5", "--");
 
+  /** Ctrl-C reaches all processes of the terminal, and the undo follows it. */
+  private static final List<String> SURVIVING =
+      List.of("sh", "-c", "trap '' INT HUP; exec \"$@\"", "sh");
+
+  private final ExistingPlan plan;
+  private final DrillCommands commands;
+  private final UndoJournal.Entry entry;
+  private final DrillFault fault;
+  private @Nullable Shell session;
+
+  FaultScript(ExistingPlan plan, DrillCommands commands, UndoJournal.Entry entry) {
+    this.plan = plan;
+    this.commands = commands;
+    this.entry = entry;
+    this.fault = entry.fault().orElseThrow();
+  }
+
   /**
+   * @param record exists until the fault has been undone
    * @throws IOException with one line, if it fails or does not end in time
    */
-  void run(boolean undoes) throws IOException {
-    DrillFault fault = entry.fault().orElseThrow();
-    String host = entry.host();
-    Map<String, String> variables =
-        new TreeMap<>(
-            Map.of(
-                "ORDEAL_ID",
-                entry.id(),
-                "ORDEAL_MEMBER",
-                entry.member(),
-                "ORDEAL_HOST",
-                host,
-                "ORDEAL_PEERS",
-                String.join(" ", entry.peers()),
-                "ORDEAL_DEADLINE",
-                "" + commands.deadline().toSeconds()));
-    DrillCommands.Scripts own = commands.own().get(fault);
-    if (!entry.shipped()) {
-      if (own == null) {
-        throw new IOException("the environment file no longer has its command");
-      }
-      execute(
-          List.of("sh", "-es"),
-          variables,
-          "{\n" + (undoes ? own.undo() : own.run()) + "\n} </dev/null\n");
+  void apply(Path record) throws IOException {
+    if (entry.shipped()) {
+      Shell opened = logIn();
+      session = opened;
+      opened.run(shipped("apply"), commands.limit());
     } else {
-      execute(
-          Stream.of(commands.ssh(), SSH_OPTIONS, List.of(host, REMOTE))
-              .flatMap(List::stream)
-              .toList(),
-          Map.of(),
-          shipped(fault, undoes, variables));
+      runHere(
+          resource("undo-timer.sh"),
+          Map.of("record", record.toAbsolutePath().toString(), "undo", own().undo()));
+      runHere(own().run(), Map.of());
     }
   }
 
-  private String shipped(DrillFault fault, boolean undoes, Map<String, String> variables)
-      throws IOException {
+  void undo() throws IOException {
+    if (!entry.shipped()) {
+      runHere(own().undo(), Map.of());
+    } else if (!undoInSession()) {
+      try (Shell shell = logIn()) {
+        shell.run(shipped("undo"), commands.limit());
+      }
+    }
+  }
 
+  private boolean undoInSession() {
+    try (Shell kept = session) {
+      if (kept != null) {
+        kept.run(shipped("undo"), commands.limit());
+      }
+      return kept != null;
+    } catch (IOException lost) {
+      // A new login may succeed, or else reports the reason.
+      return false;
+    }
+  }
+
+  private DrillCommands.Scripts own() throws IOException {
+    return Optional.ofNullable(commands.own().get(fault))
+        .orElseThrow(() -> new IOException("the environment file no longer has its command"));
+  }
+
+  private Map<String, String> variables() {
+    return new TreeMap<>(
+        Map.of(
+            "ORDEAL_ID",
+            entry.id(),
+            "ORDEAL_MEMBER",
+            entry.member(),
+            "ORDEAL_HOST",
+            entry.host(),
+            "ORDEAL_PEERS",
+            String.join(" ", entry.peers()),
+            "ORDEAL_DEADLINE",
+            "" + commands.deadline().toSeconds()));
+  }
+
+  private void runHere(String script, Map<String, String> more) throws IOException {
+    ProcessBuilder builder = process(List.of("sh", "-s"));
+    builder.environment().putAll(variables());
+    builder.environment().putAll(more);
+    try (var shell = new Shell(builder)) {
+      shell.run(script, commands.limit());
+    }
+  }
+
+  private Shell logIn() throws IOException {
+    return new Shell(
+        process(
+            Stream.of(SURVIVING, commands.ssh(), SSH_OPTIONS, List.of(entry.host(), REMOTE))
+                .flatMap(List::stream)
+                .toList()));
+  }
+
+  private ProcessBuilder process(List<String> words) {
+    return new ProcessBuilder(words).directory(commands.file().resolveSibling("").toFile());
+  }
+
+  private String shipped(String action) throws IOException {
+    Map<String, String> variables = variables();
     variables.putAll(
         Map.of(
-            "action",
-            undoes ? "undo" : "apply",
             "fault",
             fault.word(),
             "unit",
@@ -91,56 +145,19 @@ record FaultScript(ExistingPlan plan, DrillCommands commands, UndoJournal.Entry 
     var script = new StringBuilder();
     variables.forEach((name, value) ->
         script.append(name).append("='").append(value.replace("'", "'\\''")).append("'\n"));
-    try (InputStream text =
-        Objects.requireNonNull(FaultScript.class.getResourceAsStream("systemd-fault.sh"))) {
-      return script + new String(text.readAllBytes(), StandardCharsets.UTF_8);
+    return script + resource("systemd-fault.sh") + action;
+  }
+
+  static String resource(String name) throws IOException {
+    try (InputStream text = Objects.requireNonNull(FaultScript.class.getResourceAsStream(name))) {
+      return new String(text.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
-  private void execute(List<String> words, Map<String, String> variables, String input)
-      throws IOException {
-    var builder =
-        new ProcessBuilder(words)
-            .directory(commands.file().resolveSibling("").toFile())
-            .redirectErrorStream(true);
-    builder.environment().putAll(variables);
-    Process process = builder.start();
-    var last = new AtomicReference<>("no output");
-    Thread reader =
-        Thread.ofPlatform()
-            .daemon()
-            .start(() -> {
-              try (var stdin = process.outputWriter(StandardCharsets.UTF_8)) {
-                stdin.write(input);
-              } catch (IOException ended) {
-                // Its exit status tells why.
-              }
-              try (var output = process.inputReader(StandardCharsets.UTF_8)) {
-                output.lines().filter(line -> !line.isBlank()).forEach(last::set);
-              } catch (IOException | UncheckedIOException killed) {
-                // The lines so far have been read.
-              }
-            });
-    try {
-      if (!process.waitFor(commands.limit())) {
-        throw new InterruptedIOException(
-            "its command did not end within " + DurationText.of(commands.limit()));
-      }
-      if (process.exitValue() != 0) {
-        reader.join(Duration.ofSeconds(1));
-        String reason =
-            "its command ended with status %d: %.300s".formatted(process.exitValue(), last.get());
-        throw process.exitValue() > LAST_OWN_STATUS
-            ? new InterruptedIOException(reason)
-            : new IOException(reason);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } finally {
-      Stream.concat(Stream.of(process.toHandle()), process.descendants())
-          .toList()
-          .forEach(ProcessHandle::destroyForcibly);
+  @Override
+  public void close() {
+    if (session != null) {
+      session.close();
     }
   }
 }

@@ -2,16 +2,75 @@ package dev.ordeal.live.existing;
 
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.names.NodeName;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 
 /** The members' own addresses. No traffic passes Ordeal, so links only name what a cut means. */
-record MemberAddresses(ExistingPlan plan, List<Link> links) implements Addresses {
+record MemberAddresses(
+    ExistingPlan plan, List<Link> links, Map<NodeName, ExistingPlan.Member> moved)
+    implements Addresses {
+  MemberAddresses(ExistingPlan plan, List<Link> links) {
+    this(plan, links, new ConcurrentHashMap<>());
+  }
+
+  /** Where it is now. */
+  ExistingPlan.Member member(NodeName node) {
+    return moved.getOrDefault(node, plan.member(node));
+  }
+
+  /**
+   * Follows members that Patroni lists at a new address, as after the restart of a pod. A member
+   * moves only if its agent answers there and not at the old one, which a user may have translated.
+   *
+   * @return those that have moved
+   */
+  List<NodeName> follow(List<NodeName> nodes) {
+    List<NodeName> silent = nodes.stream().filter(node -> !answers(member(node))).toList();
+    if (silent.isEmpty()) {
+      return List.of();
+    }
+    Map<String, ExistingPlan.Member> listed;
+    try {
+      listed =
+          nodes.stream()
+              .filter(node -> !silent.contains(node))
+              .flatMap(node -> member(node).restApi().stream())
+              .findFirst()
+              .map(url -> ClusterDescription.members(new PatroniApi(url)))
+              .orElseGet(TreeMap::new);
+    } catch (UnsupportedProject unknown) {
+      return List.of();
+    }
+    List<NodeName> found = new ArrayList<>();
+    for (NodeName node : silent) {
+      ExistingPlan.Member now = listed.get(node.value());
+      if (now != null && !now.equals(member(node)) && answers(now)) {
+        moved.put(node, now);
+        found.add(node);
+      }
+    }
+    return found;
+  }
+
+  private static boolean answers(ExistingPlan.Member member) {
+    try {
+      member.restApi().ifPresent(url -> new PatroniApi(url).get("/patroni", "patroni"));
+      return true;
+    } catch (UnsupportedProject silent) {
+      return false;
+    }
+  }
+
   @Override
   public String of(NodeName member) {
     return of(member, ServicePorts.POSTGRESQL).address();
@@ -21,13 +80,13 @@ record MemberAddresses(ExistingPlan plan, List<Link> links) implements Addresses
   public Endpoint of(NodeName member, int purpose) {
     return Endpoint.parse(
         purpose == ServicePorts.REST
-            ? plan.member(member).restApi().orElseThrow().replaceFirst(".*//", "")
-            : plan.member(member).postgresql());
+            ? member(member).restApi().orElseThrow().replaceFirst(".*//", "")
+            : member(member).postgresql());
   }
 
   @Override
   public Optional<SSLContext> tls(NodeName member, int purpose) {
-    return plan.member(member)
+    return member(member)
         .restApi()
         .filter(url -> purpose == ServicePorts.REST)
         .flatMap(PatroniApi::tls);

@@ -19,10 +19,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a drill still has to undo, one synced file each. It has values, but no commands. While it is
- * open, no other process of this user can drill the cluster.
+ * What a drill or an observation still has to undo, one synced file each. It has values, but no
+ * commands. Only one process can have it open.
  */
 final class UndoJournal implements AutoCloseable {
+  private static final int FORMAT = 2;
+
   private final Path folder;
   private final FileChannel lock;
 
@@ -30,6 +32,7 @@ final class UndoJournal implements AutoCloseable {
    * @param id unique; for tables, their prefix
    * @param fault empty for tables
    * @param peers the servers that {@code member} is cut off from, as {@code host:port}
+   * @param place of tables; format 1 lacks it
    */
   record Entry(
       int schema,
@@ -38,20 +41,23 @@ final class UndoJournal implements AutoCloseable {
       boolean shipped,
       String member,
       String host,
-      List<String> peers) {
-    static Entry ofTables(String prefix) {
-      return new Entry(1, prefix, Optional.empty(), false, "", "", List.of());
+      List<String> peers,
+      Optional<OwnTables.Place> place) {
+    static Entry ofTables(String prefix, OwnTables.Place place) {
+      return new Entry(
+          FORMAT, prefix, Optional.empty(), false, "", "", List.of(), Optional.of(place));
     }
 
     static Entry of(DrillCommands commands, DrillFault fault, String member, List<String> peers) {
       return new Entry(
-          1,
+          FORMAT,
           Drill.newId(),
           Optional.of(fault),
           !commands.own().containsKey(fault),
           member,
           Objects.requireNonNull(commands.hosts().get(member)),
-          peers);
+          peers,
+          Optional.empty());
     }
 
     String describe() {
@@ -61,26 +67,53 @@ final class UndoJournal implements AutoCloseable {
     }
   }
 
-  UndoJournal(ExistingPlan plan) throws IOException {
-    String state =
+  private UndoJournal(Path folder, FileChannel lock) {
+    this.folder = folder;
+    this.lock = lock;
+  }
+
+  /** The folder of this user's journals. */
+  static Path root() {
+    return Path.of(
         Optional.ofNullable(System.getenv("XDG_STATE_HOME"))
             .filter(path -> !path.isEmpty())
-            .orElse(System.getProperty("user.home") + "/.local/state");
-    String name = plan.cluster().orElseThrow();
-    folder =
-        Files.createDirectories(
-            Path.of(
-                state,
-                "ordeal",
-                "drill-"
-                    + URLEncoder.encode(name, StandardCharsets.UTF_8)
-                    + plan.systemIdentifier().map("-"::concat).orElse("")));
-    lock =
+            .orElse(System.getProperty("user.home") + "/.local/state"),
+        "ordeal");
+  }
+
+  /** Empty if another process has it open. */
+  static Optional<UndoJournal> open(Path folder) throws IOException {
+    FileChannel lock =
         FileChannel.open(
-            folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            Files.createDirectories(folder).resolve("lock"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE);
     if (lock.tryLock() == null) {
       lock.close();
-      throw new UnsupportedProject("another drill of `" + name + "` is running; wait for its end");
+      return Optional.empty();
+    }
+    return Optional.of(new UndoJournal(folder, lock));
+  }
+
+  /**
+   * @throws UnsupportedProject if another drill of that cluster is running
+   */
+  static UndoJournal ofDrill(ExistingPlan plan) throws IOException {
+    String name = plan.cluster().orElseThrow();
+    return open(root()
+            .resolve(
+                "drill-"
+                    + URLEncoder.encode(name, StandardCharsets.UTF_8)
+                    + plan.systemIdentifier().map("-"::concat).orElse("")))
+        .orElseThrow(() ->
+            new UnsupportedProject("another drill of `" + name + "` is running; wait for its end"));
+  }
+
+  /** Removes the folder of a journal that will not be used again, unless it has entries. */
+  void discardIfEmpty() throws IOException {
+    if (entries().isEmpty()) {
+      Files.deleteIfExists(folder.resolve("lock"));
+      var _ = folder.toFile().delete();
     }
   }
 
@@ -97,13 +130,13 @@ final class UndoJournal implements AutoCloseable {
     try (var files = Files.list(folder)) {
       return files
           .filter(file -> file.toString().endsWith(".json"))
-          .map(file -> StoredJson.read(file, StoredJson.LINES, Entry.class, 1))
+          .map(file -> StoredJson.read(file, StoredJson.LINES, Entry.class, FORMAT))
           .sorted(Comparator.comparing(entry -> entry.fault().isEmpty()))
           .toList();
     }
   }
 
-  private Path file(Entry entry) {
+  Path file(Entry entry) {
     return folder.resolve(entry.id() + ".json");
   }
 

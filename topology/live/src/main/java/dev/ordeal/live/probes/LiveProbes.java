@@ -50,11 +50,12 @@ public final class LiveProbes implements Probes, AutoCloseable {
   private final Optional<AgentKeys> keys;
   private final AgentNames names;
   private final Addresses addresses;
+  private final Login login;
   private final LeaderFinder leaders;
   private final SensorSight sight;
   private final Function<NodeName, Optional<Boolean>> holdsAddress;
-  private final Map<NodeName, ServerProbe> servers = new LinkedHashMap<>();
-  private final Map<NodeName, AgentProbe> agents = new LinkedHashMap<>();
+  private final Map<NodeName, ServerProbe> servers = new ConcurrentHashMap<>();
+  private final Map<NodeName, AgentProbe> agents = new ConcurrentHashMap<>();
   private final Map<NodeName, ProxyProbe> proxies = new LinkedHashMap<>();
   private final List<Runnable> watchEnds = new ArrayList<>();
   private final AtomicLong storeWrites = new AtomicLong();
@@ -83,14 +84,20 @@ public final class LiveProbes implements Probes, AutoCloseable {
     this.addresses = addresses;
     this.leaders = new LeaderFinder(world, plan, this, store, keys, names);
     this.sight = new SensorSight(plan);
-    for (NodeName node : plan.nodes()) {
-      servers.put(node, new ServerProbe(addresses.of(node, ServicePorts.POSTGRESQL), login));
-      HttpService.of(plan, addresses, node, ServicePorts.REST)
-          .ifPresent(api -> agents.put(node, new AgentProbe(api, FIRST_LIMIT)));
-    }
+    this.login = login;
+    plan.nodes().forEach(this::locate);
     for (NodeName proxy : plan.proxyNames()) {
       proxies.put(proxy, discovered.getOrDefault(proxy, ProxyProbe.NONE));
     }
+  }
+
+  /** Probes a node at its current address from now on. */
+  public void locate(NodeName node) {
+    Optional.ofNullable(
+            servers.put(node, new ServerProbe(addresses.of(node, ServicePorts.POSTGRESQL), login)))
+        .ifPresent(ServerProbe::close);
+    HttpService.of(plan, addresses, node, ServicePorts.REST)
+        .ifPresent(api -> agents.put(node, new AgentProbe(api, FIRST_LIMIT)));
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.ordeal.evidence.Reach;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.ClientErrors;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.live.sessions.Ping;
 import dev.ordeal.live.sessions.Sql;
 import dev.ordeal.live.sessions.WorkloadTables;
 import dev.ordeal.names.Lsn;
@@ -61,6 +62,8 @@ final class ServerProbe implements AutoCloseable {
    */
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(3);
 
+  private static final Duration PING_LIMIT = Duration.ofMillis(250);
+
   private static final int FIRST_VERSION_WITH_WRITTEN_LSN = 13;
   private static final String OLDER_VIEW = viewQuery("received_lsn");
 
@@ -74,6 +77,7 @@ final class ServerProbe implements AutoCloseable {
   private static final String STREAMING =
       "select application_name from pg_stat_replication where state = 'streaming' order by 1";
 
+  private final Endpoint endpoint;
   private final String prefix;
   private final KeptConnection views;
   private final KeptConnection commits;
@@ -81,6 +85,7 @@ final class ServerProbe implements AutoCloseable {
   private volatile long connectedNs = System.nanoTime();
 
   ServerProbe(Endpoint endpoint, Login login) {
+    this.endpoint = endpoint;
     this.prefix = WorkloadTables.prefix(login);
     this.views = new KeptConnection(endpoint, login);
     this.commits = KeptConnection.dedicated(endpoint, login);
@@ -109,7 +114,10 @@ final class ServerProbe implements AutoCloseable {
     } catch (TimeoutException e) {
       if (!prefix.isEmpty() && System.nanoTime() - connectedNs > LONGEST_SILENCE.toNanos()) {
         connectedNs = System.nanoTime();
-        disconnect();
+        // A server that reacts would keep the backends, and get new ones.
+        if (!Ping.reacts(endpoint, PING_LIMIT)) {
+          disconnect();
+        }
       }
       return noView(e);
     }

@@ -2,6 +2,7 @@ package dev.ordeal.live.sessions;
 
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
+import java.security.cert.CertificateException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -17,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.postgresql.util.PSQLException;
 
 /**
@@ -35,7 +37,8 @@ final class HostList {
     ANY,
     PRIMARY,
     /** One of the replicas, or the primary if none answers: {@code preferSecondary}. */
-    REPLICA
+    REPLICA,
+    ONLY_REPLICA
   }
 
   private record Candidate(Endpoint host, String serverType) {}
@@ -43,9 +46,18 @@ final class HostList {
   private final List<Endpoint> hosts;
   private final Target target;
   private final Login login;
+  private final Predicate<SQLException> endsSearch;
   private final AtomicInteger turn = new AtomicInteger();
 
   HostList(List<Endpoint> hosts, Target target, Login login) {
+    this(hosts, target, login, _ -> false);
+  }
+
+  /**
+   * @param endsSearch the failures after which no further host is tried
+   */
+  HostList(List<Endpoint> hosts, Target target, Login login, Predicate<SQLException> endsSearch) {
+    this.endsSearch = endsSearch;
     this.hosts = List.copyOf(hosts);
     this.target = target;
     this.login = login;
@@ -71,6 +83,7 @@ final class HostList {
     return switch (target) {
       case ANY -> as("any");
       case PRIMARY -> as("primary");
+      case ONLY_REPLICA -> as("secondary");
       case REPLICA -> {
         List<Candidate> all = new ArrayList<>(as("secondary"));
         Collections.rotate(all, turn.getAndIncrement());
@@ -105,7 +118,9 @@ final class HostList {
     Connection among(List<Candidate> candidates) throws SQLException {
       List<CompletableFuture<?>> attempts = new ArrayList<>();
       try {
-        for (int i = 0; i < candidates.size() && !winner.isDone(); i++) {
+        for (int i = 0;
+            i < candidates.size() && !winner.isDone() && failures.stream().noneMatch(endsSearch);
+            i++) {
           attempts.add(attempt(candidates.get(i)));
           await(attempts.getLast(), limit.dividedBy(candidates.size()));
         }
@@ -158,5 +173,17 @@ final class HostList {
       return 0;
     }
     return failure instanceof PSQLException error && error.getServerErrorMessage() != null ? 1 : 2;
+  }
+
+  /** libpq tries no further host after a rejected login or certificate. */
+  static boolean endsLibpqSearch(SQLException failure) {
+    for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
+      if (cause instanceof CertificateException) {
+        return true;
+      }
+    }
+    return String.valueOf(failure.getSQLState()).matches("28...|3D000|08004")
+        // The driver's check of the host name gives neither a cause nor a code of its own.
+        || ("08006".equals(failure.getSQLState()) && failure.getCause() == null);
   }
 }

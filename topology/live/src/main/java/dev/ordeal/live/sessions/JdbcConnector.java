@@ -21,13 +21,34 @@ import java.util.concurrent.TimeoutException;
 public final class JdbcConnector {
   private JdbcConnector() {}
 
+  /** One login. */
+  public interface Attempt {
+    Connection within(Duration limit) throws SQLException;
+  }
+
+  /** Decides when a login may begin, and may complete its properties for that host. */
+  public interface Admission {
+    Admission ALWAYS = (_, _, limit, attempt) -> attempt.within(limit);
+
+    Connection open(Endpoint host, Properties properties, Duration limit, Attempt attempt)
+        throws SQLException;
+  }
+
   /**
    * The database and the user of a connection.
    *
    * @param properties of the driver, for every connection of this user
    */
   public record Login(
-      String database, String user, String password, Map<String, String> properties) {
+      String database,
+      String user,
+      String password,
+      Map<String, String> properties,
+      Admission admission) {
+    public Login(String database, String user, String password, Map<String, String> properties) {
+      this(database, user, password, properties, Admission.ALWAYS);
+    }
+
     public Login {
       properties = Map.copyOf(properties);
     }
@@ -48,16 +69,29 @@ public final class JdbcConnector {
   public static Connection open(Endpoint endpoint, Login login, Properties extra, Duration limit)
       throws SQLException {
     // The driver's socket calls end at once when a virtual thread is interrupted.
-    return openOn(Thread.ofVirtual(), endpoint, login, all(login, extra), limit);
+    Properties all = all(login, extra);
+    return login
+        .admission()
+        .open(endpoint, all, limit, time -> openOn(Thread.ofVirtual(), endpoint, login, all, time));
   }
 
   /** As {@link #open}, but the login does not queue behind virtual threads. */
   public static Connection openDedicated(
       Endpoint endpoint, Login login, Properties extra, Duration limit) throws SQLException {
     Properties all = all(login, extra);
-    // Interrupting a platform thread does not end its read, so an abandoned login must time out.
-    all.setProperty("socketTimeout", Long.toString(limit.toSeconds() + 1));
-    Connection connection = openOn(Thread.ofPlatform().daemon(), endpoint, login, all, limit);
+    Connection connection =
+        login
+            .admission()
+            .open(
+                endpoint,
+                all,
+                limit,
+                time -> {
+                  // Interrupting a platform thread does not end its read, so an abandoned login
+                  // must time out.
+                  all.setProperty("socketTimeout", Long.toString(time.toSeconds() + 1));
+                  return openOn(Thread.ofPlatform().daemon(), endpoint, login, all, time);
+                });
     connection.setNetworkTimeout(Runnable::run, 0);
     return connection;
   }

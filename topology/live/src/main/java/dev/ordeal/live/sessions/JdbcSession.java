@@ -112,7 +112,7 @@ final class JdbcSession implements Session {
       for (int i = 0; i < arguments.length; i++) {
         statement.setObject(i + 1, arguments[i]);
       }
-      Row row = row(statement);
+      Row row = row(statement, sql.isAdmitted(text));
       if (ClientErrors.isUnreplicated(statement.getWarnings())) {
         servedBy = nodes.of(row.address(), row.startTime());
         throw new SessionFailure(
@@ -125,7 +125,7 @@ final class JdbcSession implements Session {
     } catch (SQLException e) {
       abort.close();
       if (abort.fired()) {
-        if (sql.sharesDatabase) {
+        if (sql.sharesDatabase && !sql.isAdmitted(text)) {
           Thread.ofVirtual().name("cancel").start(this::cancel);
         }
         throw new SessionFailure(
@@ -142,10 +142,7 @@ final class JdbcSession implements Session {
     }
   }
 
-  /**
-   * A backend that waits for a synchronous standby outlives its client, so retries would use up the
-   * connections of the database's other users.
-   */
+  /** A backend that waits for a lock outlives its client, and only writes are limited otherwise. */
   private void cancel() {
     try {
       ((BaseConnection) connection).getQueryExecutor().sendQueryCancel();
@@ -154,8 +151,12 @@ final class JdbcSession implements Session {
     }
   }
 
-  private static Row row(PreparedStatement statement) throws SQLException {
-    try (ResultSet rows = statement.executeQuery()) {
+  private static Row row(PreparedStatement statement, boolean isSecond) throws SQLException {
+    statement.execute();
+    if (isSecond) {
+      statement.getMoreResults();
+    }
+    try (ResultSet rows = statement.getResultSet()) {
       rows.next();
       boolean hasValue = rows.getMetaData().getColumnCount() > 3;
       return new Row(

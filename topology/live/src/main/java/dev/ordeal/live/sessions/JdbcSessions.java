@@ -89,28 +89,36 @@ public final class JdbcSessions implements Sessions {
    */
   public static Sessions atUrls(
       UrlRoute writes, UrlRoute reads, List<NodeName> nodes, Addresses addresses, Login direct) {
+    Map<Entry, ConnectionBudget> budgets = new ConcurrentHashMap<>();
+    Function<Entry, ConnectionBudget> budgetOf =
+        entry -> budgets.computeIfAbsent(entry, _ -> new ConnectionBudget());
     var sessions =
         new JdbcSessions(
             entry ->
                 switch (entry) {
-                  case Entry.Primary _ -> writes.hosts;
-                  case Entry.Replicas _ -> reads.hosts;
+                  case Entry.Primary _ -> writes.hosts(budgetOf.apply(entry));
+                  case Entry.Replicas _ -> reads.hosts(budgetOf.apply(entry));
                   case Entry.Beside(var node) ->
                       new HostList(
                           List.of(addresses.of(node, ServicePorts.POSTGRESQL)), Target.ANY, direct);
                 },
             new ServingNodes(
                 addresses::memberAt, nodes, node -> startTime(addresses, node, direct)),
-            writes.login(),
+            direct,
             Optional.empty());
     return new Sessions() {
       @Override
       public Session open(Entry entry, Duration limit) throws SessionFailure {
-        return sessions.open(entry, limit);
+        return new BudgetedSession(sessions.open(entry, limit), budgetOf.apply(entry));
       }
 
       @Override
       public boolean areScarce() {
+        return true;
+      }
+
+      @Override
+      public boolean areShared() {
         return true;
       }
     };

@@ -4,6 +4,7 @@ import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
+import java.nio.file.Path;
 import java.security.Security;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,10 +12,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import org.postgresql.jdbcurlresolver.PgPassParser;
-import org.postgresql.ssl.DefaultJavaSSLFactory;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /** The way to a server that a URL describes. */
 public final class UrlRoute {
@@ -27,44 +27,35 @@ public final class UrlRoute {
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
 
-  final HostList hosts;
-  private final Login login;
-  private final String name;
+  private final DatabaseUrl url;
+  private final List<Endpoint> endpoints;
+  private final Map<String, String> properties;
+  private final PasswordFile passwords;
+  private final ConnectionBudget ownQueries = new ConnectionBudget();
 
   /**
    * @param prefix that of Ordeal's tables
    * @throws UnsupportedProject if the URL and the variables of this process name no valid server
    */
   public UrlRoute(DatabaseUrl given, String prefix) {
-    DatabaseUrl url;
+    this(given, prefix, System.getenv());
+  }
+
+  public UrlRoute(DatabaseUrl given, String prefix, Map<String, String> variables) {
+    Path home = Path.of(variables.getOrDefault("HOME", System.getProperty("user.home")));
     try {
-      url = given.with(System.getenv());
+      url = given.with(variables);
+      properties = properties(url, prefix);
+      LibpqTls.configure(properties, home.resolve(".postgresql"));
     } catch (IllegalArgumentException e) {
       throw new UnsupportedProject(e.getMessage() + "; check the URL and the PG variables");
     }
-    List<Endpoint> endpoints = url.hosts().stream().map(Endpoint::parse).toList();
-    String database = url.options().getOrDefault("dbname", "");
-    String user = url.options().getOrDefault("user", "");
-    String password =
-        Optional.ofNullable(url.options().get(DatabaseUrl.PASSWORD))
-            .or(() ->
-                endpoints.stream()
-                    .map(each ->
-                        PgPassParser.getPassword(each.address(), "" + each.port(), database, user))
-                    .filter(Objects::nonNull)
-                    .findFirst())
-            .orElse("");
-    login = new Login(database, user, password, properties(url, prefix));
-    name = String.join(",", url.hosts());
-    hosts =
-        new HostList(
-            endpoints,
-            switch (url.options().getOrDefault(DatabaseUrl.TARGET, "any")) {
-              case "any" -> HostList.Target.ANY;
-              case "read-write", "primary" -> HostList.Target.PRIMARY;
-              default -> HostList.Target.REPLICA;
-            },
-            login);
+    endpoints = url.hosts().stream().map(Endpoint::parse).toList();
+    passwords =
+        PasswordFile.read(
+            Optional.ofNullable(url.options().get("passfile"))
+                .map(Path::of)
+                .orElse(home.resolve(".pgpass")));
   }
 
   private static Map<String, String> properties(DatabaseUrl url, String prefix) {
@@ -73,28 +64,84 @@ public final class UrlRoute {
         new HashMap<>(Map.of("prepareThreshold", "0", WorkloadTables.PREFIX, prefix));
     url.options()
         .forEach((key, value) -> properties.put(DRIVER_NAMES.getOrDefault(key, key), value));
-    List.of("host", "port", "dbname", "user", DatabaseUrl.PASSWORD, DatabaseUrl.TARGET)
+    List.of("host", "port", "dbname", "user", "passfile", DatabaseUrl.PASSWORD, DatabaseUrl.TARGET)
         .forEach(properties::remove);
-    if (properties.remove("sslrootcert", "system")) {
-      properties.put("sslfactory", DefaultJavaSSLFactory.class.getName());
-      properties.putIfAbsent("sslmode", "verify-full");
-    }
     return properties;
   }
 
-  public Login login() {
-    return login;
+  /** With what the variables add. */
+  public DatabaseUrl url() {
+    return url;
+  }
+
+  public String prefix() {
+    return properties.getOrDefault(WorkloadTables.PREFIX, "");
+  }
+
+  /** As the URL names it; a pooler may lead to one with another name. */
+  public String database() {
+    return url.options().getOrDefault("dbname", "");
+  }
+
+  private String user() {
+    return url.options().getOrDefault("user", "");
+  }
+
+  /** Each host gets only its own line of the password file. */
+  public String password(Endpoint host, String database) {
+    return Optional.ofNullable(url.options().get(DatabaseUrl.PASSWORD))
+        .or(() -> passwords.password(host, database, user()))
+        .orElse("");
+  }
+
+  /** Those of the route's hosts. */
+  public List<String> passwords() {
+    return endpoints.stream().map(host -> password(host, database())).toList();
+  }
+
+  /** The same user at the nodes' own addresses, each of which has a budget. */
+  public Login direct(String database) {
+    Map<Endpoint, ConnectionBudget> budgets = new ConcurrentHashMap<>();
+    return login(database, host -> budgets.computeIfAbsent(host, _ -> new ConnectionBudget()));
+  }
+
+  private Login login(String database, Function<Endpoint, ConnectionBudget> budgets) {
+    return new Login(
+        database,
+        user(),
+        "",
+        properties,
+        (host, all, limit, attempt) -> {
+          String password = password(host, database);
+          all.setProperty("password", password);
+          if (password.isEmpty()) {
+            all.setProperty("authenticationPluginClassName", NoPassword.class.getName());
+          }
+          return budgets.apply(host).open(host, limit, attempt);
+        });
+  }
+
+  HostList hosts(ConnectionBudget budget) {
+    HostList.Target target =
+        switch (url.options().getOrDefault(DatabaseUrl.TARGET, "any")) {
+          case "any" -> HostList.Target.ANY;
+          case "read-write", "primary" -> HostList.Target.PRIMARY;
+          case "read-only", "standby" -> HostList.Target.ONLY_REPLICA;
+          default -> HostList.Target.REPLICA;
+        };
+    return new HostList(
+        endpoints, target, login(database(), _ -> budget), HostList::endsLibpqSearch);
   }
 
   /** The first column of the rows of these statements, on one new connection. */
   public List<String> column(Duration limit, String... statements) throws SQLException {
-    try (Connection connection = hosts.open(limit)) {
+    try (Connection connection = hosts(ownQueries).open(limit)) {
       return SingleStatement.column(connection, List.of(statements), limit);
     }
   }
 
   @Override
   public String toString() {
-    return name;
+    return String.join(",", url.hosts());
   }
 }

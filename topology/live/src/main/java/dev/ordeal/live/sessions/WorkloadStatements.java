@@ -37,18 +37,27 @@ final class WorkloadStatements {
     String upsert =
         "insert into %sregister as register (key, value) values (?, ?)".formatted(prefix)
             + " on conflict (key) do update set value = excluded.value";
+    String admit = sharesDatabase ? TO_PRIMARY + "select " + prefix + "admit(); " : "";
     String swapped =
-        TO_PRIMARY + "with swapped as (%s returning 1) select %s, (select count(*) from swapped)";
+        admit
+            + TO_PRIMARY
+            + "with swapped as (%s returning 1) select %s, (select count(*) from swapped)";
     append =
-        "insert into %sappend (writer, number) values (?, ?) returning %s"
-            .formatted(prefix, WRITER);
+        admit
+            + "insert into %sappend (writer, number) values (?, ?) returning %s"
+                .formatted(prefix, WRITER);
     readLatest =
         read.formatted("select max(number) from " + prefix + "append where writer = ?", prefix);
     readRegister = read.formatted("select value from " + prefix + "register where key = ?", prefix);
-    writeRegister = upsert + " returning " + WRITER;
+    writeRegister = admit + upsert + " returning " + WRITER;
     swapFromZero = swapped.formatted(upsert + " where register.value = 0", WRITER);
     swap =
         swapped.formatted(
             "update " + prefix + "register set value = ? where key = ? and value = ?", WRITER);
+  }
+
+  /** Whether it begins with a second statement, which has the server admit it. */
+  boolean isAdmitted(String statement) {
+    return sharesDatabase && !statement.equals(readLatest) && !statement.equals(readRegister);
   }
 }

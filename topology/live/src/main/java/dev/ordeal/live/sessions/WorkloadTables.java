@@ -39,6 +39,24 @@ public final class WorkloadTables {
               .formatted(Sql.WRITTEN_TIMELINE)
           + Sql.SERVER_VIEW;
 
+  /**
+   * Admits three writes at a time. Their locks last until the commit has ended, so the backends of
+   * clients that have given up count too, also behind a pooler and on a stalled disk.
+   */
+  private static final String ADMISSION =
+      """
+      create function PREFIX_admit() returns void language plpgsql as $$
+      begin
+        for attempt in 1..10 loop
+          for place in 1..3 loop
+            if pg_try_advisory_xact_lock(hashtext('PREFIX_'), place) then return; end if;
+          end loop;
+          perform pg_sleep(0.01);
+        end loop;
+        raise too_many_connections using message = 'earlier writes of Ordeal are still waiting';
+      end $$;
+      """;
+
   /** Clients may log in as another user, whom a connection pooler may replace again. */
   private static final String GRANTS =
       "grant usage on schema SCHEMA to public; grant all on all tables in schema SCHEMA to public";
@@ -51,17 +69,28 @@ public final class WorkloadTables {
 
   private static final String TRUNCATE = "truncate PREFIX_append, PREFIX_register, PREFIX_probe;";
   private static final String DROP =
-      "drop view if exists PREFIX_server; drop function if exists PREFIX_write_probe; drop table if"
-          + " exists PREFIX_append, PREFIX_register, PREFIX_probe;";
+      "drop view if exists PREFIX_server; drop function if exists PREFIX_write_probe, PREFIX_admit;"
+          + " drop table if exists PREFIX_append, PREFIX_register, PREFIX_probe;";
 
   private WorkloadTables() {}
 
   /** Fails if any of the names exists. */
   public static String creation(String prefix) {
-    return DEFINITIONS
+    return (DEFINITIONS + ADMISSION)
         .replace(" if not exists", "")
         .replace(" or replace", "")
         .replace("PREFIX_", prefix);
+  }
+
+  /** Calls every function that the clients need, and those of the sensors if there are any. */
+  public static String rehearsal(String prefix, boolean hasSensors) {
+    return "select %1$sadmit(), %1$swrite_probe(), %2$s;".formatted(prefix, Sql.SERVER)
+        + (hasSensors
+            ? "select *, pg_current_wal_lsn(), pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()"
+                + " from "
+                + prefix
+                + "server;"
+            : "");
   }
 
   public static String removal(String prefix) {

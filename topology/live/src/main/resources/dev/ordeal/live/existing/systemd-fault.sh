@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Causes or undoes one fault on a host with systemd, as root. Ordeal sends it to `sh -s` after its variables; the
-# arguments are those of SSH_CONNECTION. Nothing runs before the last line has arrived.
+# Causes or undoes one fault on a host with systemd, as root. Ordeal sends it to `sh -s` between its variables and a
+# call of `apply` or `undo`; the arguments are those of SSH_CONNECTION.
 # Creates, until the undo: a file in /run, a timer, and nftables tables, all named after ORDEAL_ID.
 set -eu
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
@@ -24,7 +24,7 @@ check_host() {
     systemctl --quiet is-active "$unit" || fail "$unit is not active; check \`unit\` in the environment file"
     for pid in $(servers); do
         if found=$(od -An -tu8 -N8 "/proc/$pid/cwd/global/pg_control") && server_user=$(stat -c %u "/proc/$pid"); then
-            [ -z "$identifier" ] || [ "${found##* }" = "$identifier" ] || fail "this host runs another cluster"
+            [ "${found##* }" = "$identifier" ] || fail "this host runs another cluster"
             return
         fi
     done
@@ -42,6 +42,27 @@ undo_script() {
         power-off | kill | stop) echo "systemctl reset-failed $unit || true; systemctl start --no-block $unit" ;;
     esac
     echo "rm -f $file"
+}
+
+# check_isolation ROOT: refuses a host that would lose its disks, or could still announce a virtual address. An
+# isolated host needs neighbor discovery for SSH, so its announcements for IPv6 cannot be dropped.
+check_isolation() {
+    if grep -qsE '^[^ ]+ [^ ]+ (nfs4?|cifs|smb3|ceph|lustre|gfs2|ocfs2|fuse\.(glusterfs|ceph-fuse|sshfs)) ' "$1/proc/mounts" ||
+        grep -qsxE 'tcp|rdma' "$1"/sys/class/nvme/*/transport; then
+        fail "this host has network storage, which the fault would cut off; use a command of your own"
+    fi
+    for device in "$1"/sys/class/iscsi_session/* "$1"/sys/block/rbd* "$1"/sys/block/drbd* "$1"/sys/block/nbd*/pid; do
+        [ ! -e "$device" ] || fail "this host has network storage, which the fault would cut off; use a command of your own"
+    done
+    grep -qsxE 'keepalived|vip-manager' "$1"/proc/[0-9]*/comm || return 0
+    if find "$1/etc/keepalived" "$1"/etc/default/vip-manager* -type f -exec cat {} + 2>/dev/null | awk '
+        { sub(/[#!].*/, "") }
+        /virtual_ipaddress/ { inside = 1 }
+        (inside || /^(ip:|VIP_IP=)/) && /:[0-9a-fA-F]*:/ { found = 1 }
+        /}/ { inside = 0 }
+        END { exit !found }'; then
+        fail "this host could still announce its virtual IPv6 address; use a command of your own"
+    fi
 }
 
 # Sets ip, spared and raw_rules. An isolated keepalived announces the virtual address through a raw socket, which
@@ -112,7 +133,7 @@ kill_service() {
 apply() {
     check_host
     case $fault in isolate | power-off | cut-replication) nft list tables >/dev/null ;; esac
-    case $fault in isolate | power-off) prepare_isolation ;; esac
+    case $fault in isolate | power-off) check_isolation ''; prepare_isolation ;; esac
     undo_script >"$file"
     systemd-run --quiet --collect --unit="$name" --on-active="$ORDEAL_DEADLINE" --timer-property=AccuracySec=100ms \
         --property=Restart=on-failure --property=RestartSec=5 /bin/sh "$file"
@@ -141,4 +162,3 @@ undo() {
 }
 
 trap '' HUP PIPE
-{ "$action"; }

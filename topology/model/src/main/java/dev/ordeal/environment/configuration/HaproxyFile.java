@@ -37,7 +37,9 @@ public final class HaproxyFile {
           "crt-store",
           "traces",
           "acme");
-  private static final Pattern TIME = Pattern.compile("(\\d{1,12})(us|ms|s|m|h|d)?");
+
+  /** HAProxy ignores letters after a unit, as in {@code 30min}. */
+  private static final Pattern TIME = Pattern.compile("(\\d{1,12})(?:(us|ms|s|m|h|d)[a-z]*)?");
 
   /** A word of a line, without quotes and escapes. */
   public record Word(Position position, String text) {

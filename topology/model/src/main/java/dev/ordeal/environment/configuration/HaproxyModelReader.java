@@ -190,7 +190,8 @@ final class HaproxyModelReader {
   }
 
   private Optional<Integer> count(Optional<Word> word, int least) {
-    return word.flatMap(it -> Scalars.count(least, 100).read(scalar(it, it.text()), problems));
+    return word.flatMap(
+        it -> Scalars.count(least, Integer.MAX_VALUE).read(scalar(it, it.text()), problems));
   }
 
   private static LocatedNode scalar(Word word, String text) {

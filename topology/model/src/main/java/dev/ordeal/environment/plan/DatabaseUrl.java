@@ -43,6 +43,7 @@ public record DatabaseUrl(SortedMap<String, String> options) {
           "dbname",
           "user",
           PASSWORD,
+          "passfile",
           "options",
           TARGET,
           "channel_binding",
@@ -53,10 +54,44 @@ public record DatabaseUrl(SortedMap<String, String> options) {
           "sslpassword",
           "sslnegotiation");
 
-  /** Ordeal has its own values for these. */
+  /**
+   * Keywords that choose the server or restrict the trust in it, and that Ordeal cannot obey. Each
+   * has the values that ask for nothing else than Ordeal does anyway.
+   */
+  private static final SortedMap<String, List<String>> UNSUPPORTED =
+      new TreeMap<>(
+          Map.of(
+              "service",
+              List.of(),
+              "hostaddr",
+              List.of(),
+              "sslcrl",
+              List.of(),
+              "sslcrldir",
+              List.of(),
+              "require_auth",
+              List.of(),
+              "gssencmode",
+              List.of("disable", "prefer"),
+              "sslsni",
+              List.of("1"),
+              "sslcertmode",
+              List.of("allow"),
+              "ssl_min_protocol_version",
+              List.of("TLSv1", "TLSv1.1", "TLSv1.2"),
+              "ssl_max_protocol_version",
+              List.of("TLSv1.3")));
+
+  private static final List<String> SSL_MODES =
+      List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full");
+
+  /** These affect neither the choice of the server nor the trust in it. */
   private static final Pattern IGNORED =
       Pattern.compile(
-          "(?i).*timeout|.*keepalive.*|application_?name|load_?balance_?hosts|hostRecheckSeconds|prepareThreshold|reWriteBatchedInserts|client_encoding");
+          "(?i).*timeout|.*keepalive.*|(fallback_)?application_?name|load_?balance_?hosts"
+              + "|hostRecheckSeconds|prepareThreshold|preparedStatementCache.*|reWriteBatchedInserts|client_encoding"
+              + "|sslcompression|stringtype|defaultRowFetchSize|binaryTransfer.*|tcpNoDelay|assumeMinServerVersion"
+              + "|autosave|cleanupSavepoints|preferQueryMode|logServerErrorDetail|logUnclosedConnections|loggerLevel");
 
   public DatabaseUrl {
     options = new TreeMap<>(options);
@@ -74,7 +109,7 @@ public record DatabaseUrl(SortedMap<String, String> options) {
       PAIR.matcher(text)
           .results()
           .forEach(pair ->
-              put(
+              putNamed(
                   options,
                   pair.group(1),
                   Objects.requireNonNullElse(pair.group(2), pair.group(3))
@@ -123,15 +158,27 @@ public record DatabaseUrl(SortedMap<String, String> options) {
             .replaceFirst("^,+$", ""));
     for (String pair : Objects.toString(uri.group("query"), "").split("&", -1)) {
       String[] parts = pair.split("=", 2);
-      put(
-          options,
-          parts[0],
-          parts.length == 2 ? decoded.apply(parts[1]) : pair.isEmpty() ? "" : "true");
+      String value = parts.length == 2 ? decoded.apply(parts[1]) : "true";
+      if (uri.group("jdbc") == null && pair.equals("ssl=true")) {
+        options.put("sslmode", "require");
+      } else if (!pair.isEmpty()) {
+        putNamed(options, parts[0], value);
+      }
     }
   }
 
+  /** In libpq an empty value hides the variable, which a URL without that option would obey. */
+  private static void putNamed(Map<String, String> options, String key, String value) {
+    if (value.isEmpty() && KEYWORDS.contains(key) && !key.endsWith(PASSWORD)) {
+      throw new IllegalArgumentException("the connection option `" + key + "` is empty");
+    }
+    put(options, key, value);
+  }
+
   private static void put(Map<String, String> options, String key, String value) {
-    if (value.isEmpty() || IGNORED.matcher(key).matches()) {
+    if (value.isEmpty()
+        || IGNORED.matcher(key).matches()
+        || isHarmless(key.replace("gssEncMode", "gssencmode"), value)) {
       return;
     }
     switch (key) {
@@ -140,8 +187,10 @@ public record DatabaseUrl(SortedMap<String, String> options) {
               TARGET,
               value
                   .replace("master", "primary")
-                  .replaceFirst("(?i)(prefer)?(secondary|slave)", "prefer-standby"));
+                  .replaceFirst("(?i)secondary|slave", "standby")
+                  .replace("preferstandby", "prefer-standby"));
       case "channelBinding" -> options.put("channel_binding", value);
+      case "sslNegotiation" -> options.put("sslnegotiation", value);
       case "ssl", "currentSchema" -> options.put(key, value);
       default -> {
         if (!KEYWORDS.contains(key)) {
@@ -151,6 +200,14 @@ public record DatabaseUrl(SortedMap<String, String> options) {
         options.put(key, value);
       }
     }
+  }
+
+  private static boolean isHarmless(String key, String value) {
+    return UNSUPPORTED.getOrDefault(key, List.of()).contains(value);
+  }
+
+  private static String variable(String key) {
+    return "PG" + key.replace("dbname", "database").replace("_", "").toUpperCase(Locale.ROOT);
   }
 
   private DatabaseUrl checked() {
@@ -178,18 +235,30 @@ public record DatabaseUrl(SortedMap<String, String> options) {
   /**
    * With what libpq's variables add.
    *
-   * @throws IllegalArgumentException if there is no host, or a variable is invalid
+   * @throws IllegalArgumentException if there is no host, or a variable is invalid or not supported
    */
   public DatabaseUrl with(Map<String, String> variables) {
     SortedMap<String, String> all = new TreeMap<>();
-    KEYWORDS.forEach(key ->
-        put(
-            all,
-            key,
-            variables.getOrDefault(
-                "PG" + key.replace("dbname", "database").replace("_", "").toUpperCase(Locale.ROOT),
-                "")));
+    for (String key : UNSUPPORTED.keySet()) {
+      String value = variables.getOrDefault(variable(key), "");
+      if (!value.isEmpty() && !isHarmless(key, value)) {
+        throw new IllegalArgumentException(
+            "the variable " + variable(key) + " is set, but not supported");
+      }
+    }
+    if (variables.getOrDefault("PGREQUIRESSL", "").startsWith("1")) {
+      all.put("sslmode", "require");
+    }
+    KEYWORDS.forEach(key -> put(all, key, variables.getOrDefault(variable(key), "")));
+    // The JDBC driver's switch.
+    if (Boolean.parseBoolean(options.get("ssl"))) {
+      all.put("sslmode", "verify-full");
+    }
     all.putAll(options);
+    all.remove("ssl");
+    if (!SSL_MODES.contains(all.getOrDefault("sslmode", "prefer"))) {
+      throw new IllegalArgumentException("sslmode must be one of " + String.join(", ", SSL_MODES));
+    }
     all.putIfAbsent("user", System.getProperty("user.name"));
     all.putIfAbsent("dbname", all.getOrDefault("user", ""));
     var url = new DatabaseUrl(all).checked();
@@ -229,5 +298,12 @@ public record DatabaseUrl(SortedMap<String, String> options) {
                     ? option.getValue()
                     : "'" + option.getValue().replaceAll("['\\\\]", "\\\\$0") + "'"))
         .collect(Collectors.joining(" "));
+  }
+
+  /** The same servers and login, in another database. */
+  public DatabaseUrl inDatabase(String name) {
+    SortedMap<String, String> all = new TreeMap<>(options);
+    all.put("dbname", name);
+    return new DatabaseUrl(all);
   }
 }

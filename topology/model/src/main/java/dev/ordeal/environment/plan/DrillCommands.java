@@ -18,8 +18,9 @@ import java.util.Optional;
  * @param file the environment file; commands run in its folder
  * @param hosts the name of each member's machine, as commands know it
  * @param own the user's commands; other allowed faults use those that Ordeal ships
- * @param deadline after which a shipped fault undoes itself
+ * @param deadline after which a timer undoes a fault
  * @param limit of each command
+ * @param storeHealth URLs to check before each fault; empty if the file does not say
  */
 @Internal
 public record DrillCommands(
@@ -29,7 +30,8 @@ public record DrillCommands(
     List<String> ssh,
     String unit,
     Duration deadline,
-    Duration limit) {
+    Duration limit,
+    Optional<List<String>> storeHealth) {
   /** For {@code sh -c}. */
   public record Scripts(String run, String undo) {}
 

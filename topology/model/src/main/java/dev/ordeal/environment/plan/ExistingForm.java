@@ -79,6 +79,12 @@ final class ExistingForm {
                   "a member has an invalid name",
                   "use lowercase letters, digits and hyphens, such as node1"),
           "All PostgreSQL nodes, by name.");
+  private static final Field<List<String>> STORE_HEALTH =
+      Field.optional(
+          "store-health",
+          Shapes.listOf(
+              "URLs", matching("https?://" + ADDRESS + "/[\\w./?=&-]*", "http://db1:2379/health")),
+          "For each member of the store, a URL that answers with status 200 while it is healthy.");
   private static final Field<List<String>> SSH =
       Field.optional(
           "ssh",
@@ -92,7 +98,7 @@ final class ExistingForm {
       Field.optional(
           "deadline",
           Scalars.milliseconds("a drill", Duration.ofSeconds(5), Duration.ofHours(1)),
-          "When a `systemd` fault undoes itself.");
+          "When a timer undoes a fault.");
   private static final Field<Duration> LIMIT =
       Field.optional(
           "command-limit",
@@ -122,6 +128,7 @@ final class ExistingForm {
               WRITES,
               READS,
               MEMBERS,
+              STORE_HEALTH,
               SSH,
               UNIT,
               DEADLINE,
@@ -204,7 +211,8 @@ final class ExistingForm {
         existing.get(SSH, List.of("ssh")),
         existing.get(UNIT, "patroni"),
         existing.get(DEADLINE, Duration.ofMinutes(5)),
-        existing.get(LIMIT, Duration.ofMinutes(1)));
+        existing.get(LIMIT, Duration.ofMinutes(1)),
+        existing.get(STORE_HEALTH));
   }
 
   /** Whether this path of keys leads to a part of a command. */

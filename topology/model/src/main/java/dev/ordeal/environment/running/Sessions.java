@@ -35,6 +35,11 @@ public interface Sessions {
     return false;
   }
 
+  /** Whether real users need the same connection slots, so that the workload takes only a few. */
+  default boolean areShared() {
+    return false;
+  }
+
   /** Whether many logins at once can starve a node's agent of CPU time, as on any real server. */
   default boolean areLoginsExpensive() {
     return areScarce();

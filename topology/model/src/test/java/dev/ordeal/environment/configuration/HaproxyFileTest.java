@@ -7,6 +7,7 @@ import dev.ordeal.environment.configuration.HaproxyFile.Word;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,13 @@ class HaproxyFileTest {
   void words_are_split_and_expanded(String line, String expected) {
     assertThat(String.join("/", words(line))).isEqualTo(expected);
     assertThat(problems.inOrder()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30min, PT30M", "3sec, PT3S", "2hours, PT2H", "5msec, PT0.005S", "30x,"})
+  void letters_after_a_unit_are_ignored(String text, Duration time) {
+    assertThat(new Word(new Position("f", 1, 1), text).duration())
+        .isEqualTo(Optional.ofNullable(time));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabaseUrlTest {
@@ -24,6 +25,35 @@ class DatabaseUrlTest {
     assertThat(DatabaseUrl.parse(url.toString()))
         .hasToString(
             "dbname='my shop' host=db1,::1 port=,6432 target_session_attrs=primary user=app");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "postgresql://db1?ssl=true, sslmode=require",
+    "jdbc:postgresql://db1?ssl=true&stringtype=unspecified, sslmode=verify-full",
+    "postgresql://db1?gssencmode=disable&sslmode=allow, sslmode=allow",
+    "jdbc:postgresql://db1?targetServerType=secondary, target_session_attrs=standby",
+    "jdbc:postgresql://db1?targetServerType=preferSecondary, target_session_attrs=prefer-standby"
+  })
+  void an_option_has_the_meaning_of_its_notation(String text, String meaning) {
+    assertThat(DatabaseUrl.parse(text).with(Map.of("PGUSER", "app")))
+        .hasToString("dbname=app host=db1 " + meaning + " user=app");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "PGSERVICE",
+        "PGHOSTADDR",
+        "PGSSLCRL",
+        "PGSSLCRLDIR",
+        "PGGSSENCMODE",
+        "PGREQUIREAUTH"
+      })
+  void a_variable_that_cannot_be_obeyed_is_refused(String name) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> DatabaseUrl.parse("host=db1").with(Map.of(name, "require")))
+        .withMessageContaining(name);
   }
 
   @Test
