@@ -64,18 +64,14 @@ final class AllureText {
    * writes out 20.37 s: a title}.
    */
   static String name(
-      Evidence evidence, List<Verdict> verdicts, Expected expected, List<SafetyFinding> safety) {
+      Evidence evidence,
+      List<Verdict> verdicts,
+      Expected expected,
+      List<SafetyFinding> safety,
+      Figure writesOut) {
     String result = abortReason(evidence).map(_ -> "aborted").orElse(result(verdicts, expected));
     return SafetyFinding.qualified(result, result.equals(Outcome.PASS.text()), safety)
-        + writesOut(verdicts)
-            .map(Figure::text)
-            .or(() ->
-                safety.stream()
-                    .filter(each -> each.name().equals(SafetyFinding.OUTAGE) && !each.isWarning())
-                    .map(SafetyFinding::text)
-                    .findFirst())
-            .map(time -> ", writes out " + time)
-            .orElse("")
+        + (writesOut.hasValue() ? ", writes out " + writesOut.text() : "")
         + ": "
         + evidence.run().scenario();
   }
@@ -99,9 +95,7 @@ final class AllureText {
         .collect(Collectors.joining(", ", " (", ")"));
   }
 
-  /**
-   * The top-level group, which keeps simulated and real runs apart: {@code Simulated: reference}.
-   */
+  /** The top-level group, which keeps worlds, agents, their times and stores apart. */
   static String group(RunDescription run) {
     String world =
         switch (run.world()) {
@@ -109,16 +103,7 @@ final class AllureText {
           case "existing" -> "On an existing cluster";
           default -> "In containers";
         };
-    return world + ": " + run.agent();
-  }
-
-  /** The longest time without writes; empty if it is unknown or no promise asked for it. */
-  static Optional<Figure> writesOut(List<Verdict> verdicts) {
-    return verdicts.stream()
-        .filter(verdict -> verdict.promise().equals("writes-out"))
-        .flatMap(verdict -> verdict.figures().stream())
-        .filter(figure -> figure.name().equals("writes out") && figure.hasValue())
-        .findFirst();
+    return world + ": " + TestIdentity.setting(run);
   }
 
   /** A line for each expected verdict other than a pass. */

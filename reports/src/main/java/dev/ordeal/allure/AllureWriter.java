@@ -1,8 +1,11 @@
 package dev.ordeal.allure;
 
+import dev.ordeal.certificate.OutageFigures;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
@@ -18,12 +21,10 @@ import io.qameta.allure.model.StatusDetails;
 import io.qameta.allure.model.TestResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Writes an Allure result for a finished run, from its folder and its verdicts. */
@@ -37,15 +38,16 @@ public final class AllureWriter {
    * is skipped, which is how Allure shows expected failures: not green, but no build fails because
    * of it.
    *
-   * <p>Runs of one scenario file and seed under one agent and environment share their history. Each
-   * run folder is a result of its own; writing it again replaces the earlier result.
+   * <p>Runs of one scenario file and seed under one agent, timing, store and environment share
+   * their history. Each run folder is a result of its own; writing it again replaces the earlier
+   * result.
    *
    * @param promises the checks that gave the verdicts, for the limits that they promise
    * @param repeat the command that repeats the run
-   * @param safety a violation among them makes a result that would pass skipped
+   * @param facts a violation among them makes a result that would pass skipped
    * @throws UncheckedIOException when the folder cannot be read or the results cannot be written
    */
-  public static void write(
+  public static synchronized void write(
       Path runFolder,
       Evidence evidence,
       List<Check> promises,
@@ -53,7 +55,9 @@ public final class AllureWriter {
       Expected expected,
       String repeat,
       Path results,
-      List<SafetyFinding> safety) {
+      RunSafety facts) {
+    List<SafetyFinding> safety = RunSafety.headlines(List.of(facts));
+    Figure writesOut = OutageFigures.length(verdicts, facts);
     try {
       ResultsFolder.prepare(results);
       var lifecycle = new AllureLifecycle(new FileSystemResultsWriter(results));
@@ -68,7 +72,8 @@ public final class AllureWriter {
               Files.isRegularFile(scenario) ? Files.readString(scenario) : "",
               repeat,
               safety);
-      TestResult result = result(folder, evidence, verdicts, expected, clock, safety);
+      TestResult result = result(evidence, verdicts, expected, clock, safety, writesOut);
+      TestIdentity.of(evidence.run(), folder, results).applyTo(result);
       result.setDescription(description.text()).setDescriptionHtml(description.html());
       lifecycle.scheduleTestCase(result);
       lifecycle.startTestCase(result.getUuid());
@@ -76,15 +81,16 @@ public final class AllureWriter {
       if (result.getStatus() != Status.PASSED) {
         attachments.addPage();
       }
-      attachments.add(evidence, promises, verdicts, repeat);
+      attachments.add(evidence, promises, verdicts, writesOut, repeat);
       lifecycle.stopTestCase(result.getUuid());
       lifecycle.updateTestCase(
           result.getUuid(),
           test -> test.setStart(clock.millis(0)).setStop(clock.millis(clock.endNs())));
       lifecycle.writeTestCase(result.getUuid());
-      Optional<String> trend = OutageTrend.json(result.getUuid(), evidence.run(), verdicts, clock);
-      if (trend.isPresent()) {
-        AtomicFile.save(results.resolve(result.getUuid() + "-perf.json"), trend.get());
+      if (writesOut.hasValue()) {
+        AtomicFile.save(
+            results.resolve(result.getUuid() + "-perf.json"),
+            OutageTrend.json(result.getUuid(), evidence.run(), writesOut, clock));
       }
     } catch (IOException error) {
       throw new UncheckedIOException("could not write the Allure results to " + results, error);
@@ -92,17 +98,13 @@ public final class AllureWriter {
   }
 
   private static TestResult result(
-      RunFolder folder,
       Evidence evidence,
       List<Verdict> verdicts,
       Expected expected,
       RunClock clock,
-      List<SafetyFinding> safety) {
+      List<SafetyFinding> safety,
+      Figure writesOut) {
     RunDescription run = evidence.run();
-    String file = String.join("/", run.world(), run.agent(), run.environment(), run.scenarioFile());
-    // Without the seed Allure would treat trials of one scenario as retries and hide all but one.
-    String test = file + " seed " + run.seed();
-    String runName = test + " " + folder.path().getFileName() + " " + run.startedAt();
     Optional<String> expectedTag =
         AllureText.abortReason(evidence).isPresent()
             ? Optional.empty()
@@ -110,11 +112,8 @@ public final class AllureWriter {
     AllureSteps steps = new AllureSteps(evidence, verdicts, expected, clock);
     TestResult result =
         new TestResult()
-            .setUuid(id(runName))
-            .setName(Markup.readable(AllureText.name(evidence, verdicts, expected, safety)))
-            .setFullName(test)
-            .setTestCaseId(id(test))
-            .setHistoryId(id("history of " + test))
+            .setName(
+                Markup.readable(AllureText.name(evidence, verdicts, expected, safety, writesOut)))
             .setStatus(status(evidence, verdicts, steps))
             .setSteps(steps.all());
     boolean isExpected = result.getStatus() == Status.SKIPPED;
@@ -173,9 +172,5 @@ public final class AllureWriter {
 
   private static Label label(String name, String value) {
     return new Label().setName(name).setValue(value);
-  }
-
-  private static String id(String name) {
-    return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
   }
 }

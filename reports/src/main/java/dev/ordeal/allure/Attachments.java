@@ -1,6 +1,7 @@
 package dev.ordeal.allure;
 
 import dev.ordeal.checks.Check;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
@@ -21,9 +22,17 @@ record Attachments(AllureLifecycle lifecycle, RunFolder folder) {
   /** Larger files are attached as gzip. */
   private static final long LARGE_BYTES = 1 << 20;
 
-  void add(Evidence evidence, List<Check> promises, List<Verdict> verdicts, String repeat)
+  /** Larger files are only named: the report is one page, which a browser has to load whole. */
+  private static final long MOST_BYTES = 64 << 20;
+
+  void add(
+      Evidence evidence,
+      List<Check> promises,
+      List<Verdict> verdicts,
+      Figure writesOut,
+      String repeat)
       throws IOException {
-    String picture = TimelinePicture.svg(evidence, promises);
+    String picture = TimelinePicture.svg(evidence, promises, writesOut);
     add("timeline", "image/svg+xml", "svg", picture);
     add("verdicts", "text/plain", "txt", AllureText.table(evidence, verdicts));
     add("repeat", "text/plain", "txt", repeat + "\n");
@@ -72,6 +81,15 @@ record Attachments(AllureLifecycle lifecycle, RunFolder folder) {
   /** Does nothing if the file is missing, as after a run that was killed early. */
   private void addFile(String name, Path file, String type) throws IOException {
     if (!Files.isRegularFile(file)) {
+      return;
+    }
+    if (Files.size(file) > MOST_BYTES) {
+      add(
+          name + " (not attached)",
+          "text/plain",
+          "txt",
+          "The file has %d MiB, too much for a report. It is at %s\n"
+              .formatted(Files.size(file) >> 20, file.toAbsolutePath()));
       return;
     }
     String extension = extension(file.getFileName().toString());

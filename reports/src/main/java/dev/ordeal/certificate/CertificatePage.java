@@ -70,9 +70,7 @@ final class CertificatePage {
         </head>
         <body>
         """
-            .formatted(
-                Html.text(CertificateText.headline(certification)),
-                PageFrame.resource(CertificatePage.class, "certificate.css")));
+            .formatted(Html.text(CertificateText.headline(certification)), styles()));
     page.append(FirstPage.of(certification, signer));
     var promises = new PromiseList(certification);
     if (promises.isLong()) {
@@ -89,6 +87,14 @@ final class CertificatePage {
     verification();
     page.append(ENVELOPE_START).append(ENVELOPE_END).append("\n</body>\n</html>\n");
     return page.toString();
+  }
+
+  /** Pages of earlier data are verified by writing them again, so their styles cannot change. */
+  private String styles() {
+    return PageFrame.resource(CertificatePage.class, "certificate.css")
+        + (certification.hasCertainty()
+            ? PageFrame.resource(CertificatePage.class, "print.css")
+            : "");
   }
 
   private void distribution(Objective objective, Distribution distribution) {

@@ -73,7 +73,7 @@ public record DrillRecord(
           folder.sha256().orElse(""),
           Judge.overall(verdicts),
           actions,
-          RunSafety.of(evidence, verdicts).findings(),
+          RunSafety.headlines(List.of(RunSafety.of(evidence, verdicts))),
           verdicts.stream()
               .map(each ->
                   "%s (%s): %s".formatted(each.promise(), each.bound(), each.outcome().text()))
@@ -102,27 +102,37 @@ public record DrillRecord(
                     SafetyFinding.colour(outcome(), measured).text(),
                     Html.element("h1", title),
                     Html.paragraph(
-                        "In %d of %d runs every promise held. %s"
+                        "%s. %s"
                             .formatted(
-                                runs.stream().filter(run -> run.outcome == Outcome.PASS).count(),
-                                runs.size(),
+                                SafetyFinding.qualified(
+                                    "In %d of %d runs every promise held"
+                                        .formatted(
+                                            runs.stream()
+                                                .filter(run -> run.outcome == Outcome.PASS)
+                                                .count(),
+                                            runs.size()),
+                                    false,
+                                    measured),
                                 (complete ? "" : "The drill did not end as planned. ") + CLAIM))));
     facts.forEach((label, text) -> html.append(Html.definition(label, text)));
     html.append(Html.definition("signed with", signer.fingerprint()))
         .append(Html.definition("to verify", "ordeal verify " + FILE + " --key PUBLIC-KEY"))
         .append("</dl>\n");
     for (Entry run : runs) {
-      html.append(Html.heading(run.scenario + ": " + run.outcome.text())).append("<dl>");
+      html.append("<section>")
+          .append(Html.heading(run.scenario + ": " + run.outcome.text()))
+          .append("<dl>");
       run.actions.forEach(action -> html.append(Html.definition("done", action)));
-      run.measured.forEach(finding -> html.append(Html.definition(finding.name(), finding.text())));
+      html.append("</dl>\n").append(SafetyFinding.html(run.measured)).append("<dl>");
       html.append(Html.definition("promises", String.join("; ", run.verdicts)));
       html.append(
-          "<dt>evidence</dt><dd><a href=\"%s\">%s</a></dd></dl>\n"
+          "<dt>evidence</dt><dd><a href=\"%s\">%s</a></dd></dl></section>\n"
               .formatted(PageFrame.link(run.folder + "/" + RunFolder.PAGE), Html.text(run.folder)));
     }
     return PageFrame.of(
         title,
-        "header { margin-bottom: 1rem; }",
+        "header { margin-bottom: 1rem; } dl { grid-template-columns: 11rem 1fr; } section {"
+            + " break-inside: avoid; }",
         html + CertificatePage.ENVELOPE_START + CertificatePage.ENVELOPE_END);
   }
 }

@@ -109,6 +109,11 @@ public record SafetyDetails(
         Overload.of(run));
   }
 
+  /** Where the time without writes lies in the run; empty if no write was scheduled. */
+  public static Optional<Outage> outageOf(Run run) {
+    return Outage.longest(withStartOfMeasurement(run));
+  }
+
   /**
    * Outages count from the first fault. The start of the steps stands in if there is none, or if
    * the longest outage began before it.

@@ -2,6 +2,7 @@ package dev.ordeal.allure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
@@ -13,6 +14,7 @@ import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.pages.PowerLoss;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class AllureWriterTest {
   private static final long START = Instant.parse("2026-03-04T05:06:07Z").toEpochMilli();
@@ -71,7 +76,7 @@ class AllureWriterTest {
   private JsonNode written(Evidence evidence, Expected expected, Verdict... verdicts)
       throws IOException {
     AllureWriter.write(
-        run, evidence, PROMISES, List.of(verdicts), expected, REPEAT, results, List.of());
+        run, evidence, PROMISES, List.of(verdicts), expected, REPEAT, results, RunSafety.UNKNOWN);
     try (var files = Files.list(results)) {
       List<Path> found = files.filter(f -> f.toString().endsWith("-result.json")).toList();
       assertThat(found).hasSize(1);
@@ -170,7 +175,8 @@ class AllureWriterTest {
     assertThat(result.get("name").asString())
         .isEqualTo("broken (leaders-at-once, story): made by hand");
     assertThat(result.at("/statusDetails/message").asString()).startsWith("leaders-at-once: ");
-    assertThat(result.get("description").asString()).startsWith("leaders-at-once: ");
+    assertThat(result.get("description").asString())
+        .contains("split brain: unknown\n\nleaders-at-once: ");
   }
 
   @Test
@@ -228,7 +234,8 @@ class AllureWriterTest {
         .isEqualTo("skipped");
     assertThat(result.get("descriptionHtml").asString())
         .as("users' text stays text")
-        .startsWith("<p>leaders-at-once: broken, as expected. Promised: none. Because.</p>")
+        .contains(
+            "unknown</p>\n<p>leaders-at-once: broken, as expected. Promised: none. Because.</p>")
         .contains(
             "<p>writes-out: held. Promised: at most 30 s. Writes were out for 3.402 s.</p>",
             "<p>Expected because: no &lt;watchdog&gt; *here*</p>",
@@ -323,7 +330,9 @@ class AllureWriterTest {
     assertThat(first.get("links").get(0).get("url").asString())
         .isEqualTo("https://example.org/incident");
     assertThat(first.get("fullName").asString())
-        .isEqualTo("simulated/patroni/three-nodes/made-by-hand.yaml seed 7");
+        .isEqualTo(
+            "simulated/patroni (loop_wait 10 s, retry_timeout 10 s, ttl 30"
+                + " s)/three-nodes/made-by-hand.yaml seed 7");
     JsonNode again = written(PowerLoss.run().run(r -> with(r, 7)).build(), Expected.HOLDS, HELD);
     try (var files = Files.list(results)) {
       for (Path file : files.toList()) {
@@ -355,7 +364,9 @@ class AllureWriterTest {
     String id = result.get("uuid").asString();
     JsonNode metric = JSON.readTree(Files.readString(results.resolve(id + "-perf.json"))).get(0);
     assertThat(metric.get("key").asString())
-        .isEqualTo("writes-out/simulated/patroni/three-nodes/made-by-hand");
+        .isEqualTo(
+            "writes-out/simulated/patroni (loop_wait 10 s, retry_timeout 10 s, ttl 30"
+                + " s)/three-nodes/made-by-hand");
     assertThat(metric.get("value").asDouble()).isEqualTo(3.402);
     assertThat(metric.get("stop").asLong()).isEqualTo(START + 25_000);
   }
@@ -435,7 +446,62 @@ class AllureWriterTest {
     assertThat(result.get("labels").valueStream())
         .filteredOn(label -> label.get("name").asString().equals("parentSuite"))
         .map(label -> label.get("value").asString())
-        .containsExactly("Simulated: patroni");
+        .containsExactly("Simulated: patroni (loop_wait 10 s, retry_timeout 10 s, ttl 30 s)");
     assertThat(results.resolve("environment.properties")).doesNotExist();
+  }
+
+  private List<JsonNode> files(String ending) throws IOException {
+    try (var files = Files.list(results)) {
+      return files.filter(file -> file.toString().endsWith(ending)).map(JSON::readTree).toList();
+    }
+  }
+
+  private void write(String folderName, EvidenceBuilder evidence, Verdict verdict) {
+    AllureWriter.write(
+        folder.resolve(folderName),
+        evidence.build(),
+        PROMISES,
+        List.of(verdict),
+        Expected.HOLDS,
+        REPEAT,
+        results,
+        RunSafety.UNKNOWN);
+  }
+
+  @Test
+  void no_run_is_the_retry_of_another_and_other_settings_have_another_trend() throws IOException {
+    var timing = new TreeMap<>(Map.of("ttl", 5.0));
+    write("a/run", PowerLoss.run(), HELD);
+    write("b/run", PowerLoss.run(), HELD);
+    write("b/run", PowerLoss.run(), HELD);
+    write("c/run", PowerLoss.run().run(each -> each.withSettings(timing, Optional.empty())), HELD);
+    write(
+        "d/run",
+        PowerLoss.run()
+            .run(each ->
+                JSON.treeToValue(
+                    JSON.<ObjectNode>valueToTree(each).put("store", "consul"),
+                    RunDescription.class)),
+        HELD);
+    for (String identity : List.of("historyId", "testCaseId", "fullName")) {
+      assertThat(files("-result.json"))
+          .map(result -> result.get(identity).asString())
+          .hasSize(4)
+          .doesNotHaveDuplicates();
+    }
+    assertThat(
+            files("-perf.json").stream()
+                .map(trend -> trend.get(0).get("key").asString())
+                .distinct())
+        .hasSize(3);
+  }
+
+  @Test
+  void a_file_too_large_for_a_report_is_named_instead() throws IOException {
+    try (var events = new RandomAccessFile(run.resolve("events.jsonl").toFile(), "rw")) {
+      events.setLength(65 << 20);
+    }
+    JsonNode result = written(PowerLoss.run().build(), Expected.HOLDS, HELD);
+    assertThat(attached(result, "events.jsonl (not attached)")).contains("65 MiB", run.toString());
   }
 }

@@ -34,7 +34,7 @@ public record Assessment(
     List<FailureResult> advised,
     List<FailureResult> reference) {
   public static final String FILE = "assessment.json";
-  static final int SCHEMA = 1;
+  static final int SCHEMA = 2;
 
   /**
    * @param notes what was imported from the files, and what was not

@@ -51,7 +51,7 @@ public final class AssessmentFiles {
     List<FailureResult> survived =
         assessment.best().stream()
             .filter(result ->
-                result.outage().isPresent()
+                result.exactOutage().isPresent()
                     && List.of(Harm.TOO_SLOW, Harm.AT_RISK).containsAll(result.harms()))
             .toList();
     if (!survived.isEmpty()) {

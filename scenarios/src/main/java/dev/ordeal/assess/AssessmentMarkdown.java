@@ -17,6 +17,9 @@ final class AssessmentMarkdown {
                 + escaped(text.assessment().tested().cluster())
                 + ".\n\n");
     list(out, text.comparison());
+    if (text.hasPatch()) {
+      out.append("`%s` %s\n\n".formatted(AssessmentFiles.PATCH, AssessmentText.ABOUT_PATCH));
+    }
     for (Weakness weakness : text.assessment().weaknesses()) {
       out.append("**").append(weakness.sentence()).append("**");
       weakness

@@ -27,12 +27,20 @@ final class AssessmentPage {
     html.append(
         "<header class=\"%s\">%s%s</header>\n"
             .formatted(
-                style(assessment.outcome(), !assessment.weaknesses().isEmpty()),
+                style(
+                    assessment.outcome(),
+                    !assessment.weaknesses().isEmpty() || text.lostWrites() > 0),
                 Html.element("h1", text.headline()),
                 Html.paragraph(assessment.tested().cluster())));
     list("Against the baseline", text.comparison());
     if (!assessment.weaknesses().isEmpty()) {
-      html.append(Html.heading("Weaknesses, the worst first")).append("<ol>\n");
+      html.append(Html.heading("Weaknesses, the worst first"));
+      if (text.hasPatch()) {
+        html.append(
+            "<p><a href=\"%1$s\">%1$s</a> %2$s</p>\n"
+                .formatted(AssessmentFiles.PATCH, AssessmentText.ABOUT_PATCH));
+      }
+      html.append("<ol>\n");
       assessment.weaknesses().forEach(this::weakness);
       html.append("</ol>\n");
     }
@@ -65,11 +73,7 @@ final class AssessmentPage {
         });
     String code = (weakness.diff() + "\n" + weakness.command()).strip();
     if (!code.isEmpty()) {
-      html.append(
-          "<details%s><summary>The change</summary>%s</details>"
-              .formatted(
-                  weakness.equals(assessment.weaknesses().getFirst()) ? " open" : "",
-                  Html.element("pre", code)));
+      html.append(Html.element("pre", code));
     }
     html.append("</li>\n");
   }
@@ -90,7 +94,11 @@ final class AssessmentPage {
           .forEach(cell -> html.append(Html.element("td", cell.replace("->", "→"))));
       html.append(
           Html.element(
-              "td", style(result.outcome(), !result.harms().isEmpty()), row.cells().getLast()));
+              "td",
+              style(
+                  result.outcome(),
+                  !result.harms().isEmpty() || result.lostWrites().orElse(0L) > 0),
+              row.cells().getLast()));
     }
     html.append("</tr>\n</table></div>\n");
   }

@@ -33,13 +33,51 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
           "two primaries",
           "recovers",
           "result");
+
+  /** Follows the name of the patch file. */
+  static final String ABOUT_PATCH =
+      "has all changes below, and its first line says where to apply it. To apply them one by one"
+          + " instead, keep their order: each counts its lines after those above it.";
+
   private static final String UNKNOWN = "unknown";
 
   public record Table(String title, List<Row> rows) {}
 
   public record Row(FailureResult result, List<String> cells) {}
 
+  /** The verdict, followed by any loss of writes, even one that the objective allows. */
   public String headline() {
+    long lost = lostWrites();
+    boolean isLowerBound =
+        assessment.results().stream()
+            .anyMatch(
+                each -> each.lostWrites().isEmpty() || each.lostWritesAtLeast().orElse(false));
+    return verdict()
+        + (lost == 0
+            ? ""
+            : "; %s%d acknowledged %s lost"
+                .formatted(atLeast(isLowerBound), lost, lost == 1 ? "write was" : "writes were"));
+  }
+
+  /** In all runs of the cluster as it is. */
+  long lostWrites() {
+    return assessment.results().stream()
+        .flatMap(each -> each.lostWrites().stream())
+        .mapToLong(count -> count)
+        .sum();
+  }
+
+  private static String atLeast(boolean isLowerBound) {
+    return isLowerBound ? "at least " : "";
+  }
+
+  /** Whether {@value AssessmentFiles#PATCH} was written. */
+  boolean hasPatch() {
+    return assessment.finished()
+        && assessment.weaknesses().stream().anyMatch(each -> !each.diff().isEmpty());
+  }
+
+  private String verdict() {
     long missed = count(Outcome.FAIL);
     int all = assessment.planned();
     String failures = all == 1 ? "1 failure" : all + " failures";
@@ -115,11 +153,12 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
             .collect(Collectors.joining(", "));
     return List.of(
         result.failure().word(),
-        result.has(Harm.NO_WRITES)
-            ? "until repair"
-            : result.outage().map(Timings::text).orElse(UNKNOWN),
+        result.has(Harm.NO_WRITES) ? "until repair" : result.outageText().orElse(UNKNOWN),
         result.worstCase().map(Timings::text).orElse("-"),
-        result.lostWrites().map(String::valueOf).orElse(UNKNOWN),
+        result
+            .lostWrites()
+            .map(count -> atLeast(result.lostWritesAtLeast().orElse(false)) + count)
+            .orElse(UNKNOWN),
         result.twoPrimaries().map(answer).orElse(UNKNOWN),
         result.recovered().map(answer).orElse(UNKNOWN),
         result.outcome() == Outcome.INCONCLUSIVE

@@ -24,14 +24,15 @@ public record Regressions(List<String> found, List<String> unknown) {
       Optional<FailureResult> after = now.result(before.failure());
       after.ifPresent(result -> all.compare(baseline, before, result));
       if (after
-          .filter(result -> result.outcome() != Outcome.INCONCLUSIVE && result.outage().isPresent())
+          .filter(
+              result -> result.outcome() != Outcome.INCONCLUSIVE && result.hasConclusiveOutage())
           .isEmpty()) {
         all.unknown.add(before.failure().word() + " has no conclusive result");
       }
     }
     now.results().stream()
-        .filter(
-            result -> baseline.result(result.failure()).flatMap(FailureResult::outage).isEmpty())
+        .filter(result ->
+            baseline.result(result.failure()).filter(FailureResult::hasConclusiveOutage).isEmpty())
         .forEach(
             result -> all.unknown.add(result.failure().word() + " has no result in the baseline"));
     return all;
@@ -58,7 +59,7 @@ public record Regressions(List<String> found, List<String> unknown) {
         found.add(name + harm.clause());
       }
     }
-    if (before.outage().isPresent()
+    if (before.exactOutage().isPresent()
         && after.outage().isPresent()
         && !before.has(Harm.NO_WRITES)
         && after.outage().get() > before.outage().get() + before.timings().spread()) {
@@ -66,7 +67,7 @@ public record Regressions(List<String> found, List<String> unknown) {
           "%s%s without writes instead of %s; runs can differ by %s"
               .formatted(
                   name,
-                  Timings.text(after.outage().get()),
+                  after.outageText().orElseThrow(),
                   Timings.text(before.outage().get()),
                   Timings.text(before.timings().spread())));
     }

@@ -8,6 +8,7 @@ import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.checks.Figure;
@@ -100,7 +101,11 @@ public final class CertificationPage {
                     scenario,
                     evidence,
                     Judgement.of(scenario, evidence),
-                    new RunPage.Details(quorum, safety)));
+                    new RunPage.Details(
+                        quorum,
+                        trial.safety().isPresent()
+                            ? RunSafety.ofTrial(trial, content.plan().promiseNames())
+                            : RunSafety.of(evidence, List.of()))));
       }
     }
   }

@@ -22,6 +22,6 @@ public final class AllureReports {
             RepeatCommand.ofRun(
                 result.evidence().run(), Path.of(result.evidence().run().scenarioFile())),
             results,
-            result.safety().findings());
+            result.safety());
   }
 }

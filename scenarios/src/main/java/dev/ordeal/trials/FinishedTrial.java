@@ -1,8 +1,11 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.certificate.OutageFigures;
 import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,11 +34,21 @@ public record FinishedTrial(
 
   /** The safety facts of {@code trials} together. */
   public static List<SafetyFinding> safetyOf(List<FinishedTrial> trials) {
-    return SafetyFinding.ofRuns(trials.stream().map(FinishedTrial::safety).toList());
+    return RunSafety.headlines(trials.stream().map(FinishedTrial::safety).toList());
   }
 
   /** Whether it ran and every promise held. */
   public boolean held() {
     return judgement.filter(each -> each.outcome() == Outcome.PASS).isPresent();
+  }
+
+  /** Empty if it could not run. */
+  List<Verdict> verdicts() {
+    return judgement.map(Judgement::verdicts).orElse(List.of());
+  }
+
+  /** The time without writes, promised or not, followed by its parts. */
+  public List<Figure> outage() {
+    return OutageFigures.of(verdicts(), safety);
   }
 }

@@ -1,7 +1,6 @@
 package dev.ordeal.trials;
 
 import dev.ordeal.certificate.RunSafety;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.RunCaveats;
 import dev.ordeal.environment.plan.Replication;
@@ -16,7 +15,6 @@ import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * {@code page.html} in a run folder. It is derived from the evidence, so it has no checksum and can
@@ -40,12 +38,11 @@ public final class StoredPage {
         evidence,
         judgement,
         details(
-            scenario,
-            RunSafety.of(RunCaveats.addedTo(evidence, scenario), judgement.verdicts()).findings()));
+            scenario, RunSafety.of(RunCaveats.addedTo(evidence, scenario), judgement.verdicts())));
   }
 
   /** The details of a run of {@code scenario}, in its environment. */
-  public static RunPage.Details details(Scenario scenario, List<SafetyFinding> safety) {
+  public static RunPage.Details details(Scenario scenario, RunSafety safety) {
     return new RunPage.Details(
         scenario.plan().replication().mode() == Replication.Mode.QUORUM, safety);
   }

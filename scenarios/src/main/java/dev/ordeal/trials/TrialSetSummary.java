@@ -3,10 +3,13 @@ package dev.ordeal.trials;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import dev.ordeal.certificate.OutageFigures;
 import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +24,8 @@ import java.util.stream.Stream;
  * @param notRun the number of trials that could not run
  * @param asExpected the number of trials with a broken or inconclusive promise and only expected
  *     outcomes
- * @param figures the figures of all conclusive verdicts
+ * @param figures the time without writes, the figures of all conclusive verdicts, and all lower
+ *     bounds
  */
 public record TrialSetSummary(
     TrialSet set,
@@ -56,7 +60,7 @@ public record TrialSetSummary(
         outcomes,
         finished.size() - judgements.size(),
         (int) judgements.stream().filter(TrialSetSummary::failsAsExpected).count(),
-        FigureSummary.of(judgements.stream().map(TrialSetSummary::conclusive).toList()),
+        FigureSummary.of(finished.stream().map(TrialSetSummary::measured).toList()),
         FinishedTrial.safetyOf(finished));
   }
 
@@ -64,10 +68,20 @@ public record TrialSetSummary(
     return judgement.outcome() != Outcome.PASS && judgement.surprises().isEmpty();
   }
 
-  private static List<Verdict> conclusive(Judgement judgement) {
-    return judgement.verdicts().stream()
-        .filter(verdict -> verdict.outcome() != Outcome.INCONCLUSIVE)
-        .toList();
+  private static List<FigureSummary.Measured> measured(FinishedTrial trial) {
+    List<FigureSummary.Measured> all = new ArrayList<>();
+    List<Figure> outage = trial.outage();
+    // The phases of an outage that was cut short are not those of a whole one.
+    outage.stream()
+        .limit(outage.getFirst().certainty() == Figure.Certainty.EXACT ? outage.size() : 1)
+        .forEach(figure -> all.add(new FigureSummary.Measured(OutageFigures.PROMISE, figure)));
+    for (Verdict verdict : trial.verdicts()) {
+      verdict.figures().stream()
+          .filter(_ -> !verdict.promise().equals(OutageFigures.PROMISE))
+          .filter(figure -> verdict.outcome() != Outcome.INCONCLUSIVE || figure.isLowerBound())
+          .forEach(figure -> all.add(new FigureSummary.Measured(verdict.promise(), figure)));
+    }
+    return all;
   }
 
   /** The number of trials with this outcome. */

@@ -1,7 +1,7 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.certificate.OutageFigures;
 import dev.ordeal.certificate.SafetyFinding;
-import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.engine.Judgement;
@@ -61,8 +61,8 @@ public final class TrialsOverview {
             .map(most ->
                 new TrialGroup.Limit(most.toNanos() / 1e9, "at most " + DurationText.of(most))),
         summary.figures().stream()
-            .filter(figure -> figure.figure().equals("writes out"))
-            .map(TrialsOverview::spread)
+            .filter(figure -> figure.figure().equals(OutageFigures.LENGTH))
+            .map(figure -> spread(figure, finished.size()))
             .findFirst()
             .orElse(""),
         finished.stream().flatMap(TrialsOverview::shown).toList(),
@@ -73,14 +73,15 @@ public final class TrialsOverview {
             .toList());
   }
 
-  private static String spread(FigureSummary figure) {
-    return "median %s, from %s to %s"
+  private static String spread(FigureSummary figure, int trials) {
+    return "median %s, minimum %s, maximum %s%s"
         .formatted(
-            text(figure, figure.median()), text(figure, figure.min()), text(figure, figure.max()));
-  }
-
-  private static String text(FigureSummary figure, double value) {
-    return new Figure(figure.figure(), value, figure.unit()).text();
+            figure.median().text(),
+            figure.min().text(),
+            figure.max().text(),
+            figure.trials() == trials
+                ? ""
+                : ", measured in %d of %d trials".formatted(figure.trials(), trials));
   }
 
   private static Stream<ShownTrial> shown(FinishedTrial finished) {
@@ -92,7 +93,7 @@ public final class TrialsOverview {
         finished.seed(),
         Optional.of(PageFrame.link(finished.folder().getFileName() + "/" + RunFolder.PAGE)),
         judgement.outcome(),
-        ShownTrial.outage(judgement.verdicts()),
+        finished.outage(),
         finished.safety().findings());
   }
 }

@@ -18,4 +18,17 @@ class StoredAssessmentTest {
                 .toURI());
     assertThat(Assessment.read(file).json()).isEqualTo(Files.readString(file).strip());
   }
+
+  @Test
+  void the_second_format_has_lower_bounds() throws Exception {
+    Path file =
+        Path.of(
+            Objects.requireNonNull(
+                    getClass().getResource("/formats/assessment-2/" + Assessment.FILE))
+                .toURI());
+    Assessment read = Assessment.read(file);
+    assertThat(read.json()).isEqualTo(Files.readString(file).strip());
+    assertThat(AssessmentText.cells(read.results().getFirst()))
+        .contains("at least 22.2 s", "at least 50");
+  }
 }

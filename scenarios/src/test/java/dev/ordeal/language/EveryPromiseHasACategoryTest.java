@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.ordeal.allure.AllureWriter;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -48,7 +49,7 @@ class EveryPromiseHasACategoryTest {
         Expected.HOLDS,
         "./ordeal run it",
         results,
-        List.of());
+        RunSafety.UNKNOWN);
     JsonNode result = JSON.readTree(Files.readString(onlyResult(results)));
     String message = result.get("statusDetails").get("message").asString();
     List<String> names = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.ordeal.trials;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
@@ -28,7 +29,14 @@ class TrialSetSummaryTest {
             outcome,
             "",
             List.of(),
-            List.of(new Figure("writes out", seconds, "s")));
+            List.of(
+                new Figure(
+                    "writes out",
+                    seconds,
+                    "s",
+                    outcome == Outcome.INCONCLUSIVE
+                        ? Figure.Certainty.AT_LEAST
+                        : Figure.Certainty.EXACT)));
     var judgement = new Judgement(List.of(verdict), Expected.HOLDS);
     return new FinishedTrial(SET, 1, Path.of("run"), Optional.of(judgement), "");
   }
@@ -54,7 +62,7 @@ class TrialSetSummaryTest {
   }
 
   @Test
-  void a_broken_promise_has_a_figure_and_an_inconclusive_one_has_none() {
+  void an_inconclusive_trial_counts_with_its_lower_bound() {
     var summary =
         TrialSetSummary.of(
             List.of(
@@ -62,7 +70,8 @@ class TrialSetSummaryTest {
                 played(Outcome.FAIL, 9),
                 played(Outcome.INCONCLUSIVE, 50)));
     assertThat(summary.figures())
-        .containsExactly(new FigureSummary("writes-out", "writes out", "s", 2, 3, 6, 9));
+        .extracting(each -> each.median().text(), each -> each.max().text())
+        .containsExactly(tuple("9 s", "at least 50 s"));
   }
 
   @Test

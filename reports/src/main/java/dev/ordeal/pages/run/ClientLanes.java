@@ -22,7 +22,7 @@ final class ClientLanes {
   static List<Lane> of(
       Run run, Optional<TimelineData.OutageTimes> outage, Optional<Duration> limit) {
     double end = Math.max(1e-3, Stretch.seconds(run.endNs()));
-    double[] edges = Intervals.edges(end, 0, 0, TimelineData.writesPerSecond(run));
+    double[] edges = Intervals.edges(end, 0, 0, TimelineData.writesPerSecond(run), outage);
     List<Lane> lanes = new ArrayList<>();
     lanes.add(lane("writes", ClientRates.of(run, Run::isPrimaryWrite, edges)));
     outage.ifPresent(times -> lanes.add(outage(times, limit)));

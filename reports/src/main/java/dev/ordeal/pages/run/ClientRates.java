@@ -5,9 +5,7 @@ import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -31,7 +29,7 @@ record ClientRates(
     return of(
         run.operations().stream().filter(counted),
         operation -> operation.outcome() == ClientOutcome.OK,
-        new HashSet<>(LostWrites.ofClients(run)),
+        LostWrites.ofClients(run).stream().filter(counted),
         edges);
   }
 
@@ -40,18 +38,23 @@ record ClientRates(
     return of(
         run.evidence().of(Event.ApplicationCall.class),
         call -> call.error().isEmpty(),
-        new HashSet<>(LostWrites.ofApplication(run)),
+        LostWrites.ofApplication(run).stream(),
         edges);
   }
 
   private static <T extends Event> ClientRates of(
-      Stream<T> events, Predicate<T> isSuccess, Set<T> missing, double[] edges) {
+      Stream<T> events, Predicate<T> isSuccess, Stream<T> missing, double[] edges) {
     int[] succeeded = new int[edges.length - 1];
     int[] lost = new int[edges.length - 1];
     int[] failed = new int[edges.length - 1];
     events.forEach(each -> {
-      int[] counts = missing.contains(each) ? lost : isSuccess.test(each) ? succeeded : failed;
+      int[] counts = isSuccess.test(each) ? succeeded : failed;
       counts[interval(edges, each.atNs() / 1e9)]++;
+    });
+    missing.forEach(each -> {
+      int interval = interval(edges, each.atNs() / 1e9);
+      succeeded[interval]--;
+      lost[interval]++;
     });
     return new ClientRates(
         Arrays.stream(edges).boxed().toList(),

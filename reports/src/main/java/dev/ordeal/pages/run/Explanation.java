@@ -33,7 +33,7 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
   private static final int MOST_OTHERS = 3;
 
   static Explanation of(
-      List<Verdict> verdicts, Expected expected, Optional<Outage> outage, PhaseText phases) {
+      List<Verdict> verdicts, Expected expected, Optional<ShownOutage> outage, PhaseText phases) {
     Optional<String> writes =
         service(verdicts)
             .filter(_ -> verdicts.stream().noneMatch(each -> each.promise().equals("writes-out")))
@@ -128,16 +128,16 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
     return broken.isEmpty() ? verdict.promise() : "%s (%s)".formatted(broken, verdict.promise());
   }
 
-  private static String ofOutage(Outage outage, PhaseText phases) {
+  private static String ofOutage(ShownOutage outage, PhaseText phases) {
     if (outage.lengthNs() == 0) {
       return " Writes were not interrupted.";
     }
-    if (outage.ended() && outage.lengthNs() < LEAST_OUTAGE_NS) {
+    if (!outage.length().isLowerBound() && outage.lengthNs() < LEAST_OUTAGE_NS) {
       return " Clients could write throughout, with gaps of at most %s."
           .formatted(DurationText.of(outage.lengthNs()));
     }
-    return " Clients could not write for %s.".formatted(OutageBlock.length(outage))
-        + longestPhase(outage, phases).orElse("");
+    return " Clients could not write for %s.".formatted(outage.text())
+        + longestPhase(outage.span(), phases).orElse("");
   }
 
   /** What took most of the outage; empty if its phases are unknown. */

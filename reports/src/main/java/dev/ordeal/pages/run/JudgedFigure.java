@@ -1,8 +1,7 @@
 package dev.ordeal.pages.run;
 
-import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.WritersAtOnce;
 import dev.ordeal.certificate.ComparedFigure;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.pages.Html;
@@ -13,10 +12,10 @@ final class JudgedFigure {
   private JudgedFigure() {}
 
   /** Blank if no promise was broken, or none but that on the outage, which has its own figure. */
-  static String html(Explanation why, Run run) {
+  static String html(Explanation why, RunSafety safety) {
     return why.cause()
         .filter(cause -> cause.outcome() == Outcome.FAIL && !cause.promise().equals("writes-out"))
-        .map(cause -> cause.promise().equals("leaders-at-once") ? writers(run) : figure(cause))
+        .map(cause -> cause.promise().equals("leaders-at-once") ? writers(safety) : figure(cause))
         .filter(text -> !text.isEmpty())
         .map("<p class=\"figure\">%s</p>\n"::formatted)
         .orElse("");
@@ -28,8 +27,8 @@ final class JudgedFigure {
   }
 
   /** Blank if the promise was broken in another way, such as by two nodes on one timeline. */
-  private static String writers(Run run) {
-    long length = WritersAtOnce.lengthNs(run);
+  private static String writers(RunSafety safety) {
+    long length = Math.round(safety.splitSeconds() * 1e9);
     return length == 0
         ? ""
         : Html.element("b", DurationText.of(length))

@@ -2,6 +2,7 @@ package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.Role;
@@ -73,10 +74,20 @@ final class Lanes {
     List<Stretch> commits =
         run.writeSpans().stream()
             .filter(span -> span.node().equals(node))
-            .map(span ->
-                Stretch.of(span.firstSentNs(), span.lastAtNs(), Kind.COMMITS, "accepts writes"))
+            .map(span -> acceptsWrites(span))
             .toList();
     return new Lane(node, List.of(leaderKey, commits, roles(node)));
+  }
+
+  /**
+   * A write commits between its sending and its answer, so only the time within both is certain.
+   */
+  private static Stretch acceptsWrites(WriteSpan span) {
+    return Stretch.of(
+        span.firstAtNs(),
+        Math.max(span.firstAtNs(), span.lastSentNs()),
+        Kind.COMMITS,
+        "accepts writes");
   }
 
   private List<Stretch> roles(String node) {

@@ -6,21 +6,20 @@ import dev.ordeal.analysis.TargetText;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
-import java.util.ArrayList;
+import dev.ordeal.evidence.OperationKind;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The events of a run that readers follow; samples count only where they show a change. */
 final class Moments {
   /** Clients fail by the thousand; their failures are counted in intervals of this length. */
   private static final long INTERVAL_NS = 1_000_000_000;
-
-  private static final int MOST_FAILURES = 3000;
 
   private static final int MOST_APPLICATION_ERRORS = 50;
 
@@ -29,23 +28,21 @@ final class Moments {
   /**
    * @param lanes the states whose changes are events too
    */
-  static List<TimelineEntry> of(Run run, List<Lane> lanes) {
-    List<TimelineEntry> moments = new ArrayList<>();
+  static void of(Run run, List<Lane> lanes, Consumer<TimelineEntry> moments) {
     for (Event event : run.evidence().events()) {
-      moment(event).ifPresent(moments::add);
+      moment(event).ifPresent(moments);
     }
     for (Lane lane : lanes) {
       for (List<Stretch> row : lane.rows()) {
         for (Stretch state : row) {
           if (state.kind() != Stretch.Kind.FAULT && state.kind() != Stretch.Kind.LEADER) {
-            moments.add(new TimelineEntry(state.from(), lane.name(), false, state.text()));
+            moments.accept(new TimelineEntry(state.from(), lane.name(), false, state.text()));
           }
         }
       }
     }
-    moments.addAll(failures(run));
-    moments.addAll(applicationErrors(run));
-    return moments;
+    failures(run, moments);
+    applicationErrors(run).forEach(moments);
   }
 
   /** The first call with each error. */
@@ -113,27 +110,31 @@ final class Moments {
     return fault.fault() + targets + " " + FaultMarkText.of(fault) + details;
   }
 
-  private static List<TimelineEntry> failures(Run run) {
-    Map<String, Failures> current = new TreeMap<>();
-    List<Failures> all = new ArrayList<>();
+  private static void failures(Run run, Consumer<TimelineEntry> moments) {
+    Map<Failure, Failures> current = new LinkedHashMap<>();
     for (Event.ClientOperation operation : run.operations()) {
       if (operation.outcome() != ClientOutcome.OK) {
-        String what =
-            "%s via %s failed: %s"
-                .formatted(
-                    operation.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                    operation.path(),
-                    operation.error().map(Moments::explained).orElse("unknown error"));
-        Failures last = current.get(what);
-        if (last == null || operation.atNs() - last.sinceNs >= INTERVAL_NS) {
+        var what = new Failure(operation.kind(), operation.path(), operation.error());
+        Failures last = current.computeIfAbsent(what, _ -> new Failures(operation.atNs(), what));
+        if (operation.atNs() - last.sinceNs >= INTERVAL_NS) {
+          moments.accept(last.moment());
           last = new Failures(operation.atNs(), what);
           current.put(what, last);
-          all.add(last);
         }
         last.count++;
       }
     }
-    return all.stream().limit(MOST_FAILURES).map(Failures::moment).toList();
+    current.values().forEach(last -> moments.accept(last.moment()));
+  }
+
+  private record Failure(OperationKind kind, String path, Optional<String> error) {
+    String text() {
+      return "%s via %s failed: %s"
+          .formatted(
+              kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+              path,
+              error.map(Moments::explained).orElse("unknown error"));
+    }
   }
 
   /** Adds the meaning to the most frequent error codes. */
@@ -151,16 +152,17 @@ final class Moments {
   /** The same failure of several operations, from the first of them on. */
   private static final class Failures {
     private final long sinceNs;
-    private final String what;
+    private final Failure what;
     private int count;
 
-    Failures(long sinceNs, String what) {
+    Failures(long sinceNs, Failure what) {
       this.sinceNs = sinceNs;
       this.what = what;
     }
 
     TimelineEntry moment() {
-      return new TimelineEntry(Stretch.seconds(sinceNs), "clients", false, count + " × " + what);
+      return new TimelineEntry(
+          Stretch.seconds(sinceNs), "clients", false, count + " × " + what.text());
     }
   }
 }

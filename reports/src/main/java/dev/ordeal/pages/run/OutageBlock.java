@@ -16,20 +16,21 @@ final class OutageBlock {
   /**
    * @param limit the longest promised outage; empty if none was promised
    */
-  static String html(Run run, Optional<Outage> outage, Optional<Duration> limit, PhaseText text) {
+  static String html(
+      Run run, Optional<ShownOutage> outage, Optional<Duration> limit, PhaseText text) {
     if (outage.isEmpty()) {
       return "";
     }
-    Outage found = outage.get();
+    Outage found = outage.get().span();
     var html = new StringBuilder("<section class=\"outage\">\n<p class=\"figure\">");
-    html.append(Html.element("b", length(found)));
+    html.append(Html.element("b", outage.get().text()));
     html.append(" without writes");
     html.append(
         limit
             .map(most -> ", at most " + Html.element("b", DurationText.of(most)) + " promised")
             .orElse(", no limit promised"));
     html.append("</p>\n");
-    bar(html, found, limit);
+    bar(html, outage.get(), limit);
     phases(html, found, text);
     RecoveryTimes.of(run, found)
         .forEach((work, lengthNs) ->
@@ -40,13 +41,9 @@ final class OutageBlock {
     return html.append("</section>\n").toString();
   }
 
-  /** The length of the outage; one that lasted to the end of the run was longer. */
-  static String length(Outage outage) {
-    return (outage.ended() ? "" : "at least ") + DurationText.of(outage.lengthNs());
-  }
-
   /** As wide as the promised limit, or as the outage if that was longer. */
-  private static void bar(StringBuilder html, Outage outage, Optional<Duration> limit) {
+  private static void bar(StringBuilder html, ShownOutage shown, Optional<Duration> limit) {
+    Outage outage = shown.span();
     double limitNs = limit.map(Duration::toNanos).orElse(0L);
     double widthNs = Math.max(outage.lengthNs(), limitNs);
     if (widthNs == 0 || (limit.isEmpty() && outage.phases().isEmpty())) {
@@ -54,13 +51,16 @@ final class OutageBlock {
     }
     html.append("<div class=\"bar\" aria-hidden=\"true\">");
     if (outage.phases().isEmpty()) {
-      part(html, "unknown", outage.lengthNs() / widthNs);
+      part(html, "unknown", shown.lengthNs() / widthNs);
     }
     long drawnUntil = outage.fromNs();
     for (Outage.Part phase : outage.phases()) {
       // Unknown phases overlap.
       part(html, style(phase), (phase.toNs() - drawnUntil) / widthNs);
       drawnUntil = phase.toNs();
+    }
+    if (shown.length().isLowerBound()) {
+      html.append("<i class=\"open\" title=\"it may have lasted longer\"></i>");
     }
     if (limit.isPresent()) {
       html.append(

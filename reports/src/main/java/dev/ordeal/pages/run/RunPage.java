@@ -1,9 +1,10 @@
 package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Degradation;
-import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.WalRate;
+import dev.ordeal.certificate.OutageFigures;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
@@ -38,6 +39,7 @@ public final class RunPage {
   private final List<Verdict> verdicts;
   private final Expected expected;
   private final Details details;
+  private final List<SafetyFinding> findings;
   private final StringBuilder html = new StringBuilder();
 
   /**
@@ -45,7 +47,7 @@ public final class RunPage {
    *
    * @param quorum whether synchronous replication was quorum-based
    */
-  public record Details(boolean quorum, List<SafetyFinding> safety) {}
+  public record Details(boolean quorum, RunSafety safety) {}
 
   private RunPage(
       RunFolder folder,
@@ -54,6 +56,7 @@ public final class RunPage {
       Expected expected,
       Details details) {
     this.details = details;
+    this.findings = RunSafety.headlines(List.of(details.safety()));
     this.folder = folder;
     this.evidence = evidence;
     this.verdicts = verdicts;
@@ -80,8 +83,9 @@ public final class RunPage {
   private String write(List<Check> promises, String repeat) {
     Run run = Run.of(evidence);
     Optional<Duration> limit = WritesOut.limit(promises);
-    Optional<Outage> outage = WritesOut.outage(promises, run);
-    PhaseText phases = PhaseText.of(run, outage);
+    Optional<ShownOutage> outage =
+        ShownOutage.of(run, promises, OutageFigures.length(verdicts, details.safety()));
+    PhaseText phases = PhaseText.of(run, outage.map(ShownOutage::span));
     Explanation why = Explanation.of(verdicts, expected, outage, phases);
     boolean explainsService =
         why.cause()
@@ -90,7 +94,7 @@ public final class RunPage {
             .isPresent();
     header(
         why, Degradation.beyondOutage(run).filter(_ -> !explainsService).map(Degradation::warning));
-    html.append(JudgedFigure.html(why, run));
+    html.append(JudgedFigure.html(why, details.safety()));
     Explanation.service(verdicts)
         .filter(_ -> !explainsService)
         .ifPresent(service -> html.append(JudgedFigure.html(service)));
@@ -104,23 +108,23 @@ public final class RunPage {
         PageFrame.resource(RunPage.class, "timeline.css"),
         html.toString(),
         PageFrame.resource(RunPage.class, "logs.js")
+            + PageFrame.resource(RunPage.class, "navigation.js")
             + PageFrame.resource(RunPage.class, "timeline.js"),
         TimelineData.of(folder, run, verdicts, why, outage, limit));
   }
 
   private String headline(Explanation why) {
-    return SafetyFinding.qualified(why.headline(), why.outcome() == Outcome.PASS, details.safety());
+    return SafetyFinding.qualified(why.headline(), why.outcome() == Outcome.PASS, findings);
   }
 
   private void header(Explanation why, Optional<String> degraded) {
     RunDescription run = evidence.run();
     html.append(
-        "<header class=\"%s\">\n"
-            .formatted(SafetyFinding.colour(why.outcome(), details.safety()).text()));
+        "<header class=\"%s\">\n".formatted(SafetyFinding.colour(why.outcome(), findings).text()));
     html.append(Html.element("p", "title", run.scenario()));
     html.append("\n<h1>").append(Html.text(headline(why))).append("</h1>\n");
     html.append(Html.element("p", "why", why.why())).append('\n');
-    html.append(SafetyFinding.html(details.safety()));
+    html.append(SafetyFinding.html(findings));
     degraded.ifPresent(
         warning -> html.append("<p>" + Html.element("strong", "inconclusive", warning) + "</p>\n"));
     html.append(Html.element("p", "setting", setting(run))).append('\n');

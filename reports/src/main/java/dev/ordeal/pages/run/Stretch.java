@@ -29,7 +29,8 @@ record Stretch(double from, double to, Kind kind, String text) {
     ANSWERS,
     CLOSED,
     SILENT,
-    BROKEN
+    BROKEN,
+    CHANGING
   }
 
   static Stretch of(long fromNs, long toNs, Kind kind, String text) {

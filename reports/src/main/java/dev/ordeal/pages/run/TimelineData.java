@@ -15,6 +15,8 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.checks.Witness;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.pages.PageFrame;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +34,8 @@ import java.util.stream.Stream;
  * @param gaps the missing observations that make promises inconclusive
  * @param moments events and log lines, in order of time
  * @param hiddenLogs the logs that readers see only on request
- * @param omittedLines how many log lines the page lacks
+ * @param omitted how many events and log lines the page lacks
+ * @param files those that have all of them
  */
 record TimelineData(
     double end,
@@ -47,7 +50,10 @@ record TimelineData(
     List<Lane> lanes,
     List<TimelineEntry> moments,
     List<String> hiddenLogs,
-    int omittedLines) {
+    long omitted,
+    List<WholeFile> files) {
+  /** A file of the run folder. */
+  record WholeFile(String name, String link) {}
 
   /** A part of the run. */
   record View(double from, double to) {
@@ -68,13 +74,16 @@ record TimelineData(
    */
   record OutageTimes(
       double from, double to, String length, Optional<Double> limit, List<Phase> phases) {
-    static OutageTimes of(Outage outage, Optional<Duration> limit) {
-      return new OutageTimes(
-          Stretch.seconds(outage.fromNs()),
-          Stretch.seconds(outage.toNs()),
-          OutageBlock.length(outage),
-          limit.map(most -> Stretch.seconds(outage.fromNs() + most.toNanos())),
-          outage.phases().stream().map(Phase::of).toList());
+    static Optional<OutageTimes> of(Optional<ShownOutage> shown, Optional<Duration> limit) {
+      return shown
+          .filter(outage -> outage.lengthNs() > 0)
+          .map(outage ->
+              new OutageTimes(
+                  Stretch.seconds(outage.span().fromNs()),
+                  Stretch.seconds(outage.span().toNs()),
+                  outage.text(),
+                  limit.map(most -> Stretch.seconds(outage.span().fromNs() + most.toNanos())),
+                  outage.span().phases().stream().map(Phase::of).toList()));
     }
   }
 
@@ -90,6 +99,8 @@ record TimelineData(
   record Violation(String promise, double from, double to, List<String> nodes, String text) {}
 
   private static final int MOST_VIOLATIONS = 200;
+  private static final int CHARACTERS_OF_EVENTS = 500_000;
+  private static final int CHARACTERS_OF_LOGS = 700_000;
 
   /** A view that shows an outage or a violation as less than this share of it is too wide. */
   private static final double LEAST_SHARE = 0.12;
@@ -104,10 +115,9 @@ record TimelineData(
       Run run,
       List<Verdict> verdicts,
       Explanation why,
-      Optional<Outage> longest,
+      Optional<ShownOutage> longest,
       Optional<Duration> limit) {
-    Optional<OutageTimes> outage =
-        longest.filter(found -> found.lengthNs() > 0).map(found -> OutageTimes.of(found, limit));
+    Optional<OutageTimes> outage = OutageTimes.of(longest, limit);
     List<Violation> violations = violations(run, verdicts);
     List<View> causes = new ArrayList<>(cause(run, outage, violations, why));
     if (why.outcome() != Outcome.FAIL) {
@@ -118,8 +128,11 @@ record TimelineData(
     double end = Math.max(Stretch.seconds(run.endNs()), view.to());
     List<Lane> lanes = Lanes.of(run);
     List<Double> turningPoints = turningPoints(run, outage, violations);
-    LogLines logs = LogLines.of(folder, run.evidence().run(), turningPoints);
-    double[] edges = Intervals.edges(end, view.from(), view.to(), writesPerSecond(run));
+    var events = new NearestEntries(turningPoints, CHARACTERS_OF_EVENTS);
+    Moments.of(run, lanes, events::add);
+    var logs = new NearestEntries(turningPoints, CHARACTERS_OF_LOGS);
+    LogLines.read(folder, run.evidence().run(), logs::add);
+    double[] edges = Intervals.edges(end, view.from(), view.to(), writesPerSecond(run), outage);
     return new TimelineData(
         end,
         view,
@@ -134,11 +147,20 @@ record TimelineData(
         violations,
         witnesses(verdicts, Outcome.INCONCLUSIVE),
         lanes,
-        Stream.concat(Moments.of(run, lanes).stream(), logs.lines().stream())
+        Stream.concat(events.kept(), logs.kept())
             .sorted(Comparator.comparingDouble(TimelineEntry::at))
             .toList(),
         LogLines.OF_THE_HARNESS,
-        logs.omitted());
+        events.omitted() + logs.omitted(),
+        files(folder));
+  }
+
+  private static List<WholeFile> files(RunFolder folder) {
+    return Stream.concat(
+            Stream.of(folder.events()).filter(Files::exists), LogLines.files(folder).stream())
+        .map(file -> folder.path().relativize(file).toString())
+        .map(name -> new WholeFile(name, "./" + PageFrame.link(name)))
+        .toList();
   }
 
   static double writesPerSecond(Run run) {
@@ -179,8 +201,10 @@ record TimelineData(
   /** The times of lost writes and of split brain. */
   private static List<View> unsafe(Run run) {
     return Stream.concat(
-            Stream.<Event>concat(
-                    LostWrites.ofClients(run).stream(), LostWrites.ofApplication(run).stream())
+            Stream.<List<? extends Event>>of(
+                    LostWrites.ofClients(run), LostWrites.ofApplication(run))
+                .filter(lost -> !lost.isEmpty())
+                .flatMap(lost -> Stream.<Event>of(lost.getFirst(), lost.getLast()))
                 .map(write -> View.of(write.atNs(), write.atNs())),
             WritersAtOnce.of(run).stream().map(span -> View.of(span.fromNs(), span.toNs())))
         .toList();

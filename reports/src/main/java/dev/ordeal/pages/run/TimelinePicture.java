@@ -4,6 +4,7 @@ import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
 import dev.ordeal.analysis.WritersAtOnce;
 import dev.ordeal.checks.Check;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.pages.Markup;
@@ -63,14 +64,11 @@ public final class TimelinePicture {
   private final Optional<TimelineData.OutageTimes> outage;
   private final List<Lane> lanes = new ArrayList<>();
 
-  private TimelinePicture(Evidence evidence, List<Check> promises) {
+  private TimelinePicture(Evidence evidence, List<Check> promises, Figure writesOut) {
     this.evidence = evidence;
     run = Run.of(evidence);
     Optional<Duration> limit = WritesOut.limit(promises);
-    outage =
-        WritesOut.outage(promises, run)
-            .filter(found -> found.lengthNs() > 0)
-            .map(found -> TimelineData.OutageTimes.of(found, limit));
+    outage = TimelineData.OutageTimes.of(ShownOutage.of(run, promises, writesOut), limit);
     lanes.addAll(ClientLanes.of(run, outage, limit));
     lanes.addAll(Lanes.of(run, Stretch.seconds(run.endNs()) * NAME_SHARE));
   }
@@ -79,9 +77,10 @@ public final class TimelinePicture {
    * The picture as an SVG document.
    *
    * @param promises for the longest outage that they allow
+   * @param writesOut the judged length of that outage
    */
-  public static String svg(Evidence evidence, List<Check> promises) {
-    var picture = new TimelinePicture(evidence, promises);
+  public static String svg(Evidence evidence, List<Check> promises, Figure writesOut) {
+    var picture = new TimelinePicture(evidence, promises, writesOut);
     int height = FRAME_HEIGHT + LANE_HEIGHT * picture.lanes.size();
     var graphics = new SVGGraphics2D(WIDTH, height);
     picture.chart().draw(graphics, new Rectangle2D.Double(0, 0, WIDTH, height));

@@ -3,7 +3,6 @@ package dev.ordeal.pages.trials;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
-import dev.ordeal.checks.Verdict;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,15 +28,6 @@ public record ShownTrial(
     this(seed, page, outcome, measured, List.of());
   }
 
-  /** How long writes were out, followed by the phases of that time; empty if not measured. */
-  public static List<Figure> outage(List<Verdict> verdicts) {
-    return verdicts.stream()
-        .filter(verdict -> verdict.promise().equals("writes-out"))
-        .map(Verdict::figures)
-        .findFirst()
-        .orElse(List.of());
-  }
-
   Optional<Figure> figure() {
     return measured.stream().findFirst().filter(Figure::hasValue);
   }
@@ -45,5 +35,9 @@ public record ShownTrial(
   /** The value of the figure; 0 if nothing was measured. */
   double value() {
     return figure().map(Figure::value).orElse(0.0);
+  }
+
+  boolean isLowerBound() {
+    return figure().filter(Figure::isLowerBound).isPresent();
   }
 }

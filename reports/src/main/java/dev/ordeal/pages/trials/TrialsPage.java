@@ -78,7 +78,13 @@ public final class TrialsPage {
     html.append(Html.element("p", "explanation", explanation));
     html.append("\n<ul class=\"phases\">");
     PHASES.forEach(phase -> html.append("<li><i class=\"%s\"></i>%s</li>".formatted(phase, phase)));
-    html.append("<li><i class=\"unknown\"></i>not divided into phases</li></ul>\n");
+    html.append("<li><i class=\"unknown\"></i>not divided into phases</li>");
+    if (groups.stream()
+        .flatMap(group -> group.trials().stream())
+        .anyMatch(ShownTrial::isLowerBound)) {
+      html.append("<li>▲ a lower bound: the true value may be greater</li>");
+    }
+    html.append("</ul>\n");
     sections.forEach(this::section);
     return PageFrame.of(
         result.title(), PageFrame.resource(TrialsPage.class, "trials.css"), html.toString());
@@ -143,18 +149,19 @@ public final class TrialsPage {
   }
 
   private void group(TrialGroup group, double top) {
-    html.append("<div>\n").append(Html.element("h3", group.name()));
+    html.append("<div class=\"group\"><div class=\"chart\">\n")
+        .append(Html.element("h3", group.name()));
     html.append(Html.element("p", counts(List.of(group))));
     String limit = group.limit().map(each -> "; " + each.text() + " promised").orElse("");
     html.append(
         Html.element(
             "p",
             "spread",
-            group.spread().isEmpty() ? "no time was judged" : group.spread() + limit));
-    if (top > 0) {
+            group.spread().isEmpty() ? "no time was measured" : group.spread() + limit));
+    if (top > 0 && !group.byValue().isEmpty()) {
       columns(group, top);
     }
-    html.append(SafetyFinding.html(group.safety()));
+    html.append("</div>\n").append(SafetyFinding.html(group.safety()));
     html.append("<details><summary>every trial</summary>\n");
     group
         .repeat()
@@ -210,7 +217,8 @@ public final class TrialsPage {
         "<%s class=\"%s\"%s title=\"%s\" style=\"height:%s\">"
             .formatted(
                 element,
-                SafetyFinding.colour(trial.outcome(), trial.safety()).text(),
+                SafetyFinding.colour(trial.outcome(), trial.safety()).text()
+                    + (trial.isLowerBound() ? " at-least" : ""),
                 link,
                 Html.text(describe(trial)),
                 percent(value / top)));

@@ -5,6 +5,10 @@
  */
 function logPane(element, data) {
   const EVENTS = "";
+  /** Only so many lines are drawn at a time, since the list follows the mouse. */
+  const BEFORE = 60;
+  const AFTER = 120;
+  const MORE = 500;
   const seconds = d3.format(".3f");
   const sourceOf = (line) => (line[2] ? line[1] : EVENTS);
   const hidden = new Set(data.hiddenLogs);
@@ -12,7 +16,7 @@ function logPane(element, data) {
   const heading = pane.append("h3");
   const states = pane.append("p").attr("class", "states");
   const filters = pane.append("p").attr("class", "filters");
-  const list = pane.append("ol");
+  const list = pane.append("ol").attr("tabindex", 0);
   let matching = [];
   let time = 0;
 
@@ -35,8 +39,13 @@ function logPane(element, data) {
     .attr("placeholder", "filter by text")
     .attr("aria-label", "filter by text")
     .on("input", filter);
-  if (data.omittedLines) {
-    pane.append("small").text(`${data.omittedLines} more log lines are not shown here; see the logs folder of the run.`);
+  const files = pane.append("small").attr("class", "files");
+  if (data.omitted) {
+    files.append("span").text(`This page leaves out the ${data.omitted} lines that are farthest from faults and changes of leader. `);
+  }
+  if (data.files.length) {
+    files.append("span").text("Complete files: ");
+    files.selectAll("a").data(data.files).join("a").attr("href", (file) => file.link).text((file) => file.name);
   }
 
   function filter() {
@@ -47,21 +56,44 @@ function logPane(element, data) {
 
   function fill() {
     const near = d3.bisector((line) => line[0]).left(matching, time);
-    const first = Math.max(0, near - 60);
+    draw(Math.max(0, near - BEFORE), near + AFTER, near, near);
+  }
+
+  /** Draws the lines from `first` up to `end`, marks line `near`, and scrolls to line `top`. */
+  function draw(first, end, near, top) {
     list.selectAll("*").remove();
     const items = list
       .selectAll("li")
-      .data(matching.slice(first, near + 120))
+      .data(matching.slice(first, end))
       .join("li")
       .attr("class", (line, i) => (line[2] ? "" : "event") + (first + i === near ? " near" : ""));
     items.append("span").text((line) => seconds(line[0]));
     items.append("span").text((line) => line[1]);
     items.append("span").text((line) => line[3]);
+    if (first > 0) {
+      more(list.insert("li", "li"), first, "earlier", () => draw(Math.max(0, first - MORE), end, near, first));
+    }
+    if (end < matching.length) {
+      more(list.append("li"), matching.length - end, "later", () => draw(first, end + MORE, near, end));
+    }
     if (!matching.length) {
       list.append("li").attr("class", "none").text("No line matches the filter.");
     }
-    const mark = list.node().querySelector(".near") ?? list.node().lastChild;
+    const mark = items.nodes()[top - first] ?? list.node().lastChild;
     list.node().scrollTop = mark.offsetTop - list.node().offsetTop - 60;
+  }
+
+  function more(item, count, which, show) {
+    item
+      .attr("class", "more")
+      .text(`${count} ${which} ${count === 1 ? "line is" : "lines are"} not shown. `)
+      .append("button")
+      .attr("type", "button")
+      .text(`show ${Math.min(count, MORE)} more`)
+      .on("click", () => {
+        show();
+        list.node().focus({ preventScroll: true });
+      });
   }
 
   filter();

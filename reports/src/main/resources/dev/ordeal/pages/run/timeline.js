@@ -7,6 +7,8 @@
   const ROW = 17;
   const GAP = 7;
   const RIGHT = 12;
+  /** What fits between the margins of A4 and Letter, in pixels. */
+  const PAPER = 680;
   const DARK = new Set(["fault", "leader", "commits", "broken", "undecided", "detection", "election"]);
   const pen = document.createElement("canvas").getContext("2d");
   const seconds = d3.format(".3f");
@@ -20,20 +22,14 @@
   const plot = svg.append("g").attr("clip-path", "url(#plot)");
   const axis = svg.append("g");
   const pointer = svg.append("line").attr("class", "pointer").attr("visibility", "hidden");
-  const zoom = d3.zoom().filter(mayZoom).on("zoom", (event) => draw(event.transform));
 
   let left = 0;
   let width = 0;
   let height = 0;
-  let whole = d3.scaleLinear();
-  let shown = whole;
-  let pointed = null;
+  let shown = d3.scaleLinear();
+  let pointed = data.pointed;
+  let printing = false;
   let pinned = false;
-
-  /** The wheel alone scrolls the page. */
-  function mayZoom(event) {
-    return event.type === "wheel" ? event.ctrlKey || event.metaKey : !event.button;
-  }
 
   function textWidth(caption, bold) {
     pen.font = (bold ? "600 " : "") + '12px system-ui, "Liberation Sans", Arial, sans-serif';
@@ -122,9 +118,11 @@
     const area = (bottom, top) =>
       d3
         .area()
-        .x((step) => shown(step[0]))
+        .x((step) => Math.max(left, Math.min(left + width, shown(step[0]))))
         .y0((step) => up(rate(bottom(step[1]), step[1])))
         .y1((step) => up(rate(top(step[1]), step[1])));
+    const longest = d3.max(steps, ([, i]) => found.edges[i + 1] - found.edges[i]);
+    d3.select("#interval").text(longest ? `; operations are counted in intervals of up to ${d3.format(".2~r")(longest)} s` : "");
     plot.append("path").attr("class", "area succeeded").attr("d", area(() => 0, succeeded)(steps));
     plot.append("path").attr("class", "area failed").attr("d", area(acknowledged, all)(steps));
     plot.append("path").attr("class", "area lost").attr("d", area(succeeded, acknowledged)(steps));
@@ -202,7 +200,7 @@
     }
     const x = shown(at);
     const caption = "promised outage limit" + (x > left + width ? ` at ${seconds(at)} s →` : "");
-    if (x < left) {
+    if (x < left || shown(data.outage.from) > left + width) {
       return;
     }
     const end = Math.min(x, left + width) - 5;
@@ -213,15 +211,18 @@
     text(caption, fits ? end : x + 5, top + 11, "over").attr("text-anchor", fits ? "end" : "start");
   }
 
+  /** All labels have as many decimals as their step needs, and none reaches beyond the picture. */
   function axisOfTime() {
-    const ticks = Math.max(3, Math.floor(width / 90));
-    axis
-      .attr("transform", "translate(0,18)")
-      .call(d3.axisTop(shown).ticks(ticks).tickFormat((at) => +at.toFixed(4) + " s").tickSizeOuter(0));
+    const [from, to] = shown.domain();
+    const count = Math.max(2, Math.floor(width / 100));
+    const format = d3.format(`.${d3.precisionFixed(d3.tickStep(from, to, count))}f`);
+    const label = (at) => format(at) + " s";
+    const ticks = shown.ticks(count).filter((at) => shown(at) + textWidth(label(at)) / 2 <= left + width + RIGHT);
+    axis.attr("transform", "translate(0,18)").call(d3.axisTop(shown).tickValues(ticks).tickFormat(label).tickSizeOuter(0));
   }
 
-  function draw(transform) {
-    shown = transform.rescaleX(whole);
+  function draw(scale) {
+    shown = scale;
     names.selectAll("*").remove();
     plot.selectAll("*").remove();
     axisOfTime();
@@ -284,7 +285,7 @@
     });
     conflicts(places);
     height = y;
-    svg.attr("height", height);
+    svg.attr("height", height).attr("viewBox", `0 0 ${svg.attr("width")} ${height}`);
     clip.attr("x", left).attr("y", 0).attr("width", width).attr("height", height);
     point(pointed);
   }
@@ -297,9 +298,9 @@
         const rows = each.nodes.map((node) => places.get(node)).filter(Boolean);
         if (rows.length > 1) {
           const y = d3.min(rows, (row) => row[0]) - 2;
-          const x = shown(each.from);
+          const x = Math.max(left - 5, shown(each.from));
           const h = d3.max(rows, (row) => row[1]) + 2 - y;
-          const to = Math.max(x + 3, shown(each.to));
+          const to = Math.min(left + width + 5, Math.max(shown(each.from) + 3, shown(each.to)));
           box(x, y, to - x, h, "conflict").append("title").text(each.text);
           conflictName(Math.max(left, x), Math.min(left + width, to), y + h - ROW - 6);
         }
@@ -355,9 +356,6 @@
 
   /** Shows what was seen and logged around a time. */
   function point(at) {
-    if (at == null) {
-      return;
-    }
     pointed = at;
     const x = shown(at);
     pointer
@@ -384,54 +382,28 @@
     return shown.invert(Math.max(left, d3.pointer(event, svg.node())[0]));
   }
 
-  function show(from, to) {
-    const scale = data.end / (to - from);
-    const shift = left - (whole(from) - 0) * scale;
-    svg.call(zoom.transform, d3.zoomIdentity.translate(shift, 0).scale(scale));
-  }
+  const fit = timeNavigation(chart, svg, data, { draw, pointAt, pointed: () => pointed });
 
   function resize() {
-    const view = width ? shown.domain() : [data.view.from, data.view.to];
-    const room = chart.clientWidth;
+    const room = printing ? PAPER : chart.clientWidth;
     const widest = d3.max(["writes", "outage", ...otherClients.map(([caption]) => caption), ...data.lanes.map((lane) => lane.name), ...[...data.violations, ...data.gaps].map((each) => each.promise)], (caption) => textWidth(caption, true));
     left = Math.ceil(Math.min(widest + 10, room * 0.24));
     width = Math.max(50, room - left - RIGHT);
     svg.attr("width", room);
-    whole = d3.scaleLinear([0, data.end], [left, left + width]);
-    zoom
-      .extent([[left, 0], [left + width, 1]])
-      .translateExtent([[left, 0], [left + width, 1]])
-      .scaleExtent([1, Math.max(1, data.end * 500)]);
-    show(view[0], view[1]);
+    fit(left, left + width);
   }
 
-  svg.call(zoom);
   svg.on("pointermove", (event) => pinned || pointAt(timeOf(event)));
   svg.on("click", (event) => {
     pinned = !pinned;
     pointAt(timeOf(event));
   });
-  d3.select(chart).on("keydown", (event) => {
-    const [from, to] = shown.domain();
-    const step = { ArrowLeft: -0.01, ArrowRight: 0.01 }[event.key];
-    const factor = { "+": 2, "-": 0.5 }[event.key];
-    if (step) {
-      pointAt((pointed ?? from) + step * (to - from));
-    } else if (factor) {
-      svg.call(zoom.scaleBy, factor);
-    }
-  });
-  d3.selectAll(".controls button").on("click", (event) => {
-    const { view, zoom: factor } = event.currentTarget.dataset;
-    if (factor) {
-      svg.transition().duration(200).call(zoom.scaleBy, +factor);
-    } else if (view === "whole") {
-      show(0, data.end);
-    } else {
-      show(data.view.from, data.view.to);
-    }
-  });
-  document.querySelector(".controls").hidden = false;
+  for (const [type, isPrinting] of [["beforeprint", true], ["afterprint", false]]) {
+    addEventListener(type, () => {
+      printing = isPrinting;
+      resize();
+    });
+  }
   new ResizeObserver(() => chart.clientWidth !== +svg.attr("width") && resize()).observe(chart);
   resize();
   pointAt(data.pointed);

@@ -125,8 +125,7 @@ public final class Browser implements AutoCloseable {
       throw new IOException(page + " was not loaded within 60 s");
     }
     // The page draws its first picture in two frames.
-    evaluate(
-        "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(1))))");
+    awaitFrames();
   }
 
   /** The value of an expression in the page, as JSON. */
@@ -147,6 +146,59 @@ public final class Browser implements AutoCloseable {
         call("Page.captureScreenshot", Map.of("format", "png", "captureBeyondViewport", whole));
     Files.createDirectories(file.getParent());
     Files.write(file, Base64.getDecoder().decode(answer.get("data").asString()));
+  }
+
+  /**
+   * Turns the wheel, or moves two fingers, over a point of the window.
+   *
+   * @param control whether Ctrl is held, as browsers also report for a pinch
+   */
+  public void wheel(double x, double y, double right, double down, boolean control)
+      throws Exception {
+    call(
+        "Input.dispatchMouseEvent",
+        Map.of(
+            "type",
+            "mouseWheel",
+            "x",
+            x,
+            "y",
+            y,
+            "deltaX",
+            right,
+            "deltaY",
+            down,
+            "modifiers",
+            control ? 2 : 0));
+    awaitFrames();
+  }
+
+  public void press(String key) throws Exception {
+    for (String type : List.of("keyDown", "keyUp")) {
+      call("Input.dispatchKeyEvent", Map.of("type", type, "key", key));
+    }
+    awaitFrames();
+  }
+
+  /** Lays the page out as on paper, for a reader whose screen is dark. */
+  public void previewPrint() throws Exception {
+    call(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", 688, "height", 1000, "deviceScaleFactor", 1, "mobile", false));
+    call(
+        "Emulation.setEmulatedMedia",
+        Map.of(
+            "media",
+            "print",
+            "features",
+            List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
+    evaluate("dispatchEvent(new Event('beforeprint'))");
+    awaitFrames();
+  }
+
+  private void awaitFrames() throws Exception {
+    evaluate(
+        "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(1))))");
   }
 
   /** Errors in the console since the page was opened, and scripts that threw. */

@@ -27,7 +27,7 @@ class ExplanationTest {
     return Explanation.of(
         Judge.judge(PagesOfRuns.PROMISES, evidence),
         expected,
-        Outage.longest(Run.of(evidence)),
+        PagesOfRuns.outage(Run.of(evidence)),
         TIMING);
   }
 
@@ -80,7 +80,7 @@ class ExplanationTest {
     return Explanation.of(
             List.of(verdict("writes-out", Outcome.PASS, "")),
             Expected.HOLDS,
-            outage,
+            PagesOfRuns.outage(run),
             PhaseText.of(run, outage))
         .why();
   }
@@ -138,7 +138,7 @@ class ExplanationTest {
             Explanation.of(
                     List.of(late),
                     Expected.HOLDS,
-                    Outage.longest(Run.of(evidence)),
+                    PagesOfRuns.outage(Run.of(evidence)),
                     PhaseText.withFreeKey(Optional.empty()))
                 .why())
         .isEqualTo(

@@ -3,8 +3,10 @@ package dev.ordeal.pages.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.checks.Runs;
+import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.pages.PowerLoss;
 import dev.ordeal.pages.run.Stretch.Kind;
@@ -71,9 +73,9 @@ class LanesTest {
   void clients_show_writes_failures_and_the_outage_with_its_phases() {
     var outage =
         TimelineData.OutageTimes.of(
-            Outage.longest(POWER_LOSS).orElseThrow(), Optional.of(Duration.ofSeconds(5)));
+            PagesOfRuns.outage(POWER_LOSS), Optional.of(Duration.ofSeconds(5)));
     List<List<Stretch>> rows =
-        ClientLanes.of(POWER_LOSS, Optional.of(outage), Optional.of(Duration.ofSeconds(5))).stream()
+        ClientLanes.of(POWER_LOSS, outage, Optional.of(Duration.ofSeconds(5))).stream()
             .flatMap(lane -> lane.rows().stream())
             .toList();
     assertThat(rows.get(0))
@@ -83,9 +85,46 @@ class LanesTest {
     assertThat(rows.get(1)).extracting(Stretch::kind).containsExactly(Kind.FAILED);
     assertThat(rows.get(2))
         .extracting(Stretch::text)
-        .containsExactly("3.402 s without writes, at most 5 s promised");
+        .containsExactly("at least 3.402 s without writes, at most 5 s promised");
     assertThat(rows.get(3))
         .extracting(Stretch::text)
         .containsExactly("detection", "election", "promotion", "routing", "client");
+  }
+
+  @Test
+  void a_node_accepts_writes_from_its_first_acknowledged_one_on() {
+    Run run =
+        Run.of(
+            new EvidenceBuilder()
+                .add(
+                    new Event.CommitProbe(
+                        9_000_000_000L,
+                        2_000_000_000L,
+                        "node2",
+                        CommitResult.COMMITTED,
+                        Optional.of(2)))
+                .commits("node2", 9_100, 12_000, CommitResult.COMMITTED, 2)
+                .build());
+    assertThat(lane(run, "node2").rows().get(1)).extracting(Stretch::from).containsExactly(9.0);
+  }
+
+  @Test
+  void no_write_seems_to_succeed_during_the_outage() {
+    Run run = Run.of(Runs.failover().build());
+    var outage = TimelineData.OutageTimes.of(PagesOfRuns.outage(run), Optional.empty());
+    assertThat(ClientLanes.of(run, outage, Optional.empty()).getFirst().rows().getFirst())
+        .hasSize(2)
+        .allMatch(bar -> bar.to() < 10.001 || bar.from() > 13.401);
+  }
+
+  @Test
+  void a_crowded_row_joins_its_short_states_and_keeps_the_long_ones() {
+    var run = new EvidenceBuilder().server("node1", 0, 60_000, "PRIMARY", 1, false);
+    for (long at = 60_000; at < 3_000_000; at += 100) {
+      run.server("node1", at, at + 1, at % 200 == 0 ? "REPLICA" : "PRIMARY", 1, true);
+    }
+    assertThat(lane(Run.of(run.build()), "node1").rows().getLast())
+        .extracting(Stretch::kind)
+        .containsExactly(Kind.PRIMARY, Kind.CHANGING);
   }
 }

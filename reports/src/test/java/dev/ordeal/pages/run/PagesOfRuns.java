@@ -1,8 +1,11 @@
 package dev.ordeal.pages.run;
 
+import dev.ordeal.analysis.Run;
+import dev.ordeal.certificate.OutageFigures;
 import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Judge;
 import dev.ordeal.checks.LeadersAtOnce;
 import dev.ordeal.checks.WritesOut;
@@ -16,6 +19,7 @@ import dev.ordeal.evidence.Sensor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Pages of runs that were made by hand. */
@@ -63,8 +67,7 @@ final class PagesOfRuns {
         Judge.judge(promises, evidence),
         expected,
         "./ordeal run made-by-hand.yaml --seed 7",
-        new RunPage.Details(
-            false, RunSafety.of(evidence, Judge.judge(promises, evidence)).findings()));
+        new RunPage.Details(false, RunSafety.of(evidence, Judge.judge(promises, evidence))));
   }
 
   /** The run with another title, and with other names of its nodes. */
@@ -89,5 +92,13 @@ final class PagesOfRuns {
             run.agentTiming(),
             run.versions(),
             run.machine());
+  }
+
+  static Figure writesOut(Evidence evidence) {
+    return OutageFigures.length(Judge.judge(PROMISES, evidence), RunSafety.UNKNOWN);
+  }
+
+  static Optional<ShownOutage> outage(Run run) {
+    return ShownOutage.of(run, PROMISES, writesOut(run.evidence()));
   }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Pages in a real browser. Screenshots are in {@code target/pages}. */
 class RunPageInBrowserTest {
@@ -182,7 +183,9 @@ class RunPageInBrowserTest {
     browser.open(Files.writeString(folder.resolve("application.html"), page), 1280, 800, false);
     browser.screenshot(SCREENSHOTS.resolve("application.png"), true);
     assertThat(browser.errors()).isEmpty();
-    assertThat(page).contains("<h1>Held, but acknowledged writes were lost</h1>");
+    assertThat(page)
+        .containsPattern(
+            "<h1>Held, but \\d+ acknowledged writes of the application were lost</h1>");
     for (String first : List.of(".why", ".figure")) {
       assertThat(browser.evaluate("document.querySelector('" + first + "').textContent").asString())
           .containsIgnoringCase("service");
@@ -201,5 +204,120 @@ class RunPageInBrowserTest {
         .contains("\"application\"");
     assertThat(browser.evaluate("document.querySelectorAll('#chart rect.lost').length").asInt())
         .isPositive();
+  }
+
+  private static String text(String selector) throws Exception {
+    return browser
+        .evaluate("document.querySelector('" + selector + "')?.textContent ?? ''")
+        .asString();
+  }
+
+  /** The times of the first and the last label of the axis. */
+  private static List<Double> axis() throws Exception {
+    var labels =
+        browser.evaluate(
+            "[...document.querySelectorAll('#chart .tick text')].map(each =>"
+                + " parseFloat(each.textContent))");
+    return List.of(labels.get(0).asDouble(), labels.get(labels.size() - 1).asDouble());
+  }
+
+  private static double outageWidth() throws Exception {
+    return browser
+        .evaluate("document.querySelector('#chart rect.election').getBoundingClientRect().width")
+        .asDouble();
+  }
+
+  private static void wheel(double right, double down, boolean control) throws Exception {
+    var box =
+        browser.evaluate(
+            "document.querySelector('#chart rect.election').getBoundingClientRect().toJSON()");
+    browser.wheel(box.get("x").asDouble(), box.get("y").asDouble(), right, down, control);
+  }
+
+  @Test
+  void the_wheel_zooms_in_small_steps_and_two_fingers_move_the_timeline() throws Exception {
+    browser.open(write("wheel", PowerLoss.run()), 1280, 1400, false);
+    double before = outageWidth();
+    wheel(0, 100, false);
+    assertThat(outageWidth()).isEqualTo(before);
+    wheel(0, -120, true);
+    assertThat(outageWidth() / before).isBetween(1.3, 1.5);
+    before = outageWidth();
+    wheel(0, -3, true);
+    assertThat(outageWidth() / before).isBetween(1.01, 1.1);
+    double first = axis().getFirst();
+    wheel(400, 5, false);
+    assertThat(axis().getFirst()).isGreaterThan(first);
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
+  void the_keyboard_zooms_to_the_marked_moment_and_finds_the_way_back() throws Exception {
+    browser.open(write("keys", PowerLoss.run()), 1280, 800, false);
+    String initial = text("#range");
+    assertThat(initial).matches("Showing 9\\.\\d{3} s to 14\\.\\d{3} s of 25.000 s");
+    browser.evaluate("document.getElementById('chart').focus()");
+    for (int level = 0; level < 12; level++) {
+      browser.press("+");
+      assertThat(
+              browser
+                  .evaluate("document.querySelector('#chart .pointer').getAttribute('visibility')")
+                  .asString())
+          .isEqualTo("visible");
+      assertThat(
+              browser
+                  .evaluate(
+                      "[...document.querySelectorAll('#chart .tick text')].map(each =>"
+                          + " each.textContent)")
+                  .valueStream()
+                  .map(JsonNode::asString))
+          .hasSizeGreaterThan(3)
+          .doesNotHaveDuplicates();
+      assertThat(browser.evaluate(OVERFLOWING).toString()).isEqualTo("[]");
+    }
+    assertThat(text("[aria-disabled=true]")).isEqualTo("zoom in");
+    double first = axis().getFirst();
+    for (int step = 0; step < 30; step++) {
+      browser.press("ArrowLeft");
+    }
+    assertThat(axis().getFirst()).isLessThan(first);
+    browser.press("0");
+    assertThat(text("#range")).isEqualTo("Showing 0.0 s to 25.0 s of 25.0 s");
+    browser.press("Escape");
+    assertThat(text("#range")).isEqualTo(initial);
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
+  void the_log_pane_says_what_it_leaves_out_and_links_to_the_whole_log(@TempDir Path run)
+      throws Exception {
+    Path logs = Files.createDirectories(run.resolve("logs"));
+    Files.writeString(
+        logs.resolve("node 2.log"), "11.0 LOG: waiting\n".repeat(400) + "24.0 LOG: the end\n");
+    browser.open(
+        Files.writeString(run.resolve("page.html"), PagesOfRuns.page(PowerLoss.run(), run)),
+        1280,
+        800,
+        false);
+    assertThat(text("#moment li:last-child")).matches("\\d{3} later lines are not shown.*");
+    browser.evaluate("document.querySelector('#moment li:last-child button').click()");
+    assertThat(text("#moment ol")).contains("LOG: the end").doesNotContain("not shown");
+    assertThat(
+            browser.evaluate("document.querySelector('#moment a').getAttribute('href')").asString())
+        .isEqualTo("./logs/node%202.log");
+  }
+
+  @Test
+  void on_paper_the_page_is_dark_on_white_with_its_bars_and_the_whole_timeline() throws Exception {
+    browser.open(write("printed", twoWriters()), 1280, 800, true);
+    browser.previewPrint();
+    assertThat(browser.evaluate("getComputedStyle(document.body).color").asString())
+        .isEqualTo("rgb(26, 26, 26)");
+    assertThat(
+            browser
+                .evaluate("getComputedStyle(document.querySelector('.bar i')).printColorAdjust")
+                .asString())
+        .isEqualTo("exact");
+    assertThat(browser.evaluate(OVERFLOWING).toString()).isEqualTo("[]");
   }
 }

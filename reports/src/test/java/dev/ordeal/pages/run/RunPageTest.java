@@ -34,7 +34,7 @@ class RunPageTest {
     String page = PagesOfRuns.page(PowerLoss.run(), folder);
     assertThat(page)
         .contains("<h1>Inconclusive</h1>")
-        .contains("<b>3.402 s</b> without writes, at most <b>5 s</b> promised")
+        .contains("<b>at least 3.402 s</b> without writes, at most <b>5 s</b> promised")
         .contains("detection <b>2 s</b>", "election <b>500 ms</b>");
     assertThat(page.indexOf("<h1>")).isLessThan(page.indexOf("id=\"chart\""));
   }
@@ -54,7 +54,7 @@ class RunPageTest {
     assertThat(page)
         .containsPattern(
             "(?s)<b>\\d+ ms</b> with two nodes accepting writes at once, which the promise"
-                + " forbids.*<b>3.402 s</b> without");
+                + " forbids.*<b>at least 3.402 s</b> without");
     assertThat(data(page).get("gaps")).isEmpty();
   }
 
@@ -123,7 +123,7 @@ class RunPageTest {
     String page = PagesOfRuns.page(PowerLoss.run(), folder);
     JsonNode data = data(page);
     assertThat(page).hasSizeLessThan(1_300_000);
-    assertThat(data.get("omittedLines").asInt()).isBetween(1000, 5000);
+    assertThat(data.get("omitted").asInt()).isBetween(1000, 5000);
     assertThat(data.get("moments").valueStream())
         .anyMatch(line -> line.get(2).asBoolean() && line.get(0).asDouble() == 10.5)
         .noneMatch(line -> line.get(0).asDouble() == 5999.5);

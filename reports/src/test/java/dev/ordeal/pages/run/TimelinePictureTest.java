@@ -8,6 +8,7 @@ import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Runs;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.evidence.CommitResult;
+import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.pages.PowerLoss;
 import java.io.ByteArrayInputStream;
@@ -21,7 +22,12 @@ class TimelinePictureTest {
   private static final List<Check> PROMISES = List.of(new WritesOut(Duration.ofSeconds(5)));
 
   private static String svg(EvidenceBuilder run) {
-    return TimelinePicture.svg(run.build(), PROMISES);
+    return svg(run, PROMISES);
+  }
+
+  private static String svg(EvidenceBuilder run, List<Check> promises) {
+    Evidence evidence = run.build();
+    return TimelinePicture.svg(evidence, promises, PagesOfRuns.writesOut(evidence));
   }
 
   @Test
@@ -66,14 +72,12 @@ class TimelinePictureTest {
   @Test
   void the_promised_limit_is_drawn_where_the_run_reaches_it() {
     assertThat(svg(PowerLoss.run())).contains(">promised outage limit<");
-    assertThat(TimelinePicture.svg(PowerLoss.run().build(), List.of()))
-        .doesNotContain("promised outage limit");
+    assertThat(svg(PowerLoss.run(), List.of())).doesNotContain("promised outage limit");
   }
 
   @Test
   void lost_writes_have_their_own_style() {
-    assertThat(TimelinePicture.svg(ApplicationRuns.losing().build(), List.of()))
-        .contains("then lost");
-    assertThat(TimelinePicture.svg(Runs.failover().build(), List.of())).doesNotContain("then lost");
+    assertThat(svg(ApplicationRuns.losing(), List.of())).contains("then lost");
+    assertThat(svg(Runs.failover(), List.of())).doesNotContain("then lost");
   }
 }

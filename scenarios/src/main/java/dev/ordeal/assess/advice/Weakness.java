@@ -3,6 +3,7 @@ package dev.ordeal.assess.advice;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.input.Patch;
 import dev.ordeal.assess.input.Setting;
+import dev.ordeal.assess.input.Subject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
  * A cause with the harms that it explains, the worst first.
  *
  * @param rule {@value #UNEXPLAINED} if no rule knows the cause
+ * @param diff applies after those of all worse weaknesses
  * @param proof what the runs with the advice have shown, as a sentence
  */
 public record Weakness(
@@ -45,7 +47,7 @@ public record Weakness(
                 describe(explained) + ", because " + advice.cause() + ".",
                 explained,
                 Optional.of(advice),
-                patch.diff(),
+                "",
                 patch.command(),
                 false,
                 "Not tried."));
@@ -66,7 +68,29 @@ public record Weakness(
                     false,
                     "")));
     found.sort(Comparator.comparing(weakness -> weakness.findings.getFirst().harm()));
-    return found;
+    return withDiffs(found, situation.subject());
+  }
+
+  private static List<Weakness> withDiffs(List<Weakness> ordered, Subject subject) {
+    List<Weakness> all = new ArrayList<>();
+    List<Setting> settings = new ArrayList<>();
+    var earlier = new Patch(subject, List.of());
+    for (Weakness each : ordered) {
+      settings.addAll(each.settings());
+      var patch = new Patch(subject, List.copyOf(settings));
+      all.add(
+          new Weakness(
+              each.rule,
+              each.sentence,
+              each.findings,
+              each.advice,
+              patch.diffAfter(earlier),
+              each.command,
+              each.confirmed,
+              each.proof));
+      earlier = patch;
+    }
+    return all;
   }
 
   private static String describe(List<Finding> findings) {

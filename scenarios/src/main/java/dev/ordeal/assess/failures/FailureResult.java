@@ -9,6 +9,8 @@ import java.util.Optional;
  * One run of a standard failure. What was not observed is empty; times are in seconds.
  *
  * @param run its folder, relative to that of the assessment
+ * @param outageAtLeast true if the outage is only a lower bound, otherwise empty
+ * @param lostWritesAtLeast the same for the lost writes
  * @param recovered whether all nodes worked again after the fault had ended
  * @param commitTime the median before the fault
  * @param proxySessions how many remained at the end, in HAProxy's fullest section
@@ -20,8 +22,10 @@ public record FailureResult(
     Outcome outcome,
     List<Harm> harms,
     Optional<Double> outage,
+    Optional<Boolean> outageAtLeast,
     Optional<Double> worstCase,
     Optional<Long> lostWrites,
+    Optional<Boolean> lostWritesAtLeast,
     Optional<Boolean> twoPrimaries,
     Optional<Boolean> recovered,
     Optional<Double> commitTime,
@@ -38,6 +42,24 @@ public record FailureResult(
                 && remarks.stream().anyMatch(remark -> remark.contains(FillDisk.NO_VOLUME)));
   }
 
+  /** Empty if the outage is unknown or only a lower bound. */
+  public Optional<Double> exactOutage() {
+    return outage.filter(_ -> !outageAtLeast.orElse(false));
+  }
+
+  /** {@code 3.4 s} or {@code at least 17 s}; a lower bound is rounded down. */
+  public Optional<String> outageText() {
+    return exactOutage()
+        .map(Timings::text)
+        .or(() -> outage.map(least -> "at least " + Timings.text(Math.floor(least * 10) / 10)));
+  }
+
+  /** Whether the outage is exact, or so long that its exact length does not matter. */
+  public boolean hasConclusiveOutage() {
+    return exactOutage().isPresent()
+        || (outage.isPresent() && (has(Harm.NO_WRITES) || has(Harm.TOO_SLOW)));
+  }
+
   public boolean has(Harm harm) {
     return harms.contains(harm);
   }
@@ -47,12 +69,13 @@ public record FailureResult(
     return !has(harm)
         && remarks.stream().noneMatch(remark -> remark.startsWith(RunReading.INCONCLUSIVE))
         && switch (harm) {
-          case LOST_WRITES -> lostWrites.isPresent() && !has(Harm.NO_WRITES);
+          case LOST_WRITES ->
+              lostWrites.isPresent() && !lostWritesAtLeast.orElse(false) && !has(Harm.NO_WRITES);
           case TWO_PRIMARIES -> twoPrimaries.isPresent();
           case NOT_RECOVERED -> recovered.isPresent() && !has(Harm.NO_WRITES);
-          case NO_WRITES -> outage.isPresent();
+          case NO_WRITES -> exactOutage().isPresent();
           case TOO_SLOW, AT_RISK ->
-              outage.isPresent() && !has(Harm.NO_WRITES) && !has(Harm.TOO_SLOW);
+              exactOutage().isPresent() && !has(Harm.NO_WRITES) && !has(Harm.TOO_SLOW);
           case MISROUTED, FALSE_FAILOVER, HANGING_SESSIONS -> true;
         };
   }

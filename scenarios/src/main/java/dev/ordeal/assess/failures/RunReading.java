@@ -1,11 +1,12 @@
 package dev.ordeal.assess.failures;
 
 import dev.ordeal.analysis.FaultSpan;
-import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.certificate.ObservedFact;
+import dev.ordeal.certificate.OutageFigures;
 import dev.ordeal.certificate.RunSafety;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
@@ -67,11 +68,8 @@ public final class RunReading {
         && worst.flatMap(time -> objective.rto().filter(rto -> time > rto)).isPresent()) {
       harms.add(Harm.AT_RISK);
     }
-    Optional<Double> outage =
-        isBlocked() || harms.contains(Harm.TOO_SLOW)
-            ? Outage.longest(run).map(each -> each.lengthNs() / 1e9)
-            : boxed(safety.outage())
-                .filter(_ -> safety.outage().state() == ObservedFact.State.CLEAR);
+    Figure writesOut = OutageFigures.length(judgement.verdicts(), safety);
+    Optional<Double> outage = Optional.of(writesOut).filter(Figure::hasValue).map(Figure::value);
     List<String> remarks = new ArrayList<>();
     judgement.verdicts().stream()
         .filter(each -> each.outcome() == Outcome.INCONCLUSIVE)
@@ -94,8 +92,10 @@ public final class RunReading {
         harms.contains(Harm.MISROUTED) ? Outcome.FAIL : judgement.outcome(),
         List.copyOf(harms),
         outage,
+        Optional.of(true).filter(_ -> writesOut.isLowerBound()),
         worst,
         lost,
+        Optional.of(true).filter(_ -> safety.lostWrites().isLowerBound()),
         split,
         recovered(),
         commitTime(),

@@ -107,9 +107,18 @@ public final class Patch {
    * passwords.
    */
   public String diff() {
+    return diffFrom(subject.files());
+  }
+
+  /** The same for files to which {@code earlier} was applied. */
+  public String diffAfter(Patch earlier) {
+    return diffFrom(earlier.files);
+  }
+
+  private String diffFrom(List<UserFile> originals) {
     var text = new StringBuilder();
     for (int i = 0; i < files.size(); i++) {
-      List<String> before = List.of(subject.files().get(i).text().split("\n", -1));
+      List<String> before = List.of(originals.get(i).text().split("\n", -1));
       Path path = files.get(i).path().toAbsolutePath().normalize();
       String name = folder().relativize(path).toString();
       var deltas = DiffUtils.diff(before, List.of(files.get(i).text().split("\n", -1))).getDeltas();

@@ -8,6 +8,7 @@ import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,8 +53,9 @@ public final class CompareCommand extends Subcommand {
     long first = options.firstSeed();
     PrintWriter out = resultFiles.textOut(spec.commandLine());
     var order = TrialOrder.interleaved(sets, first, options.count(), block);
-    List<FinishedTrial> all = order.run(first, options.folder("compare", first), options, out);
-    new ComparisonPrinter(out).print(all);
+    Path folder = options.folder("compare", first);
+    List<FinishedTrial> all = order.run(first, folder, options, out);
+    new ComparisonPrinter(out).print(all, folder);
     resultFiles.write(all, options.skipped(), order.trials().size(), spec.commandLine());
     return order.exitCode(all, options.skipped());
   }

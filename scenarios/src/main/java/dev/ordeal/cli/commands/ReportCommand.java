@@ -128,7 +128,7 @@ public final class ReportCommand extends Subcommand {
           judged.get().judgement().expected(),
           RepeatCommand.of(description, run),
           results,
-          judged.get().safety().findings());
+          judged.get().safety());
     }
   }
 

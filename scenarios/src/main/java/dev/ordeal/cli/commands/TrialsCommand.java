@@ -45,7 +45,7 @@ public final class TrialsCommand extends Subcommand {
         new DrillSession(
             drill, sets.getFirst().environment(), sets, options.count(), folder, out)) {
       List<FinishedTrial> all = order.run(first, folder, options, out);
-      new TrialsPrinter(out).print(all);
+      new TrialsPrinter(out).print(all, folder);
       resultFiles.write(all, options.skipped(), order.trials().size(), spec.commandLine());
       return order.exitCode(all, options.skipped());
     }

@@ -97,8 +97,7 @@ public record AssessmentPrinter(PrintWriter out) implements Assessor.Progress {
           .forEach(code -> line("     " + code.replace('\t', ' ')));
     }
     line("");
-    line(text.headline() + ".");
-    text.comparison().forEach(this::line);
+
     line("page: " + folder.resolve(AssessmentFiles.PAGE));
     Optional.of(folder.resolve(AssessmentFiles.PATCH))
         .filter(Files::exists)
@@ -109,6 +108,8 @@ public record AssessmentPrinter(PrintWriter out) implements Assessor.Progress {
             line(
                 "for a certificate, review the objective and run: "
                     + ShellCommand.of("certify", file.toString())));
+    text.comparison().forEach(this::line);
+    line(text.headline() + ".");
   }
 
   private void line(String text) {

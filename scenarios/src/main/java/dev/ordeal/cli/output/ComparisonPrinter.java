@@ -6,15 +6,20 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import com.github.freva.asciitable.ColumnData;
+import dev.ordeal.checks.Figure;
+import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.terminal.TextTable;
 import dev.ordeal.trials.FigureSummary;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSetSummary;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,6 +29,9 @@ import java.util.stream.Stream;
  * the ratio of each to the first. Chosen stores get a row each.
  */
 public final class ComparisonPrinter {
+  /** A shorter time is printed as zero. */
+  private static final double LEAST_SECONDS = 0.0005;
+
   private final PrintWriter out;
 
   public ComparisonPrinter(PrintWriter out) {
@@ -38,7 +46,17 @@ public final class ComparisonPrinter {
   private record Row(
       String scenario, String figure, String store, List<Optional<FigureSummary>> byAgent) {}
 
+  /** For trials without a current page. */
   public void print(List<FinishedTrial> all) {
+    print(all, Optional.empty());
+  }
+
+  /** For trials whose page was written into {@code folder}. */
+  public void print(List<FinishedTrial> all, Path folder) {
+    print(all, Optional.of(folder.resolve(RunFolder.PAGE)));
+  }
+
+  private void print(List<FinishedTrial> all, Optional<Path> page) {
     List<TrialSetSummary> summaries = TrialSetSummary.each(all);
     List<String> agents =
         summaries.stream().map(summary -> summary.set().labelWithoutStore()).distinct().toList();
@@ -49,8 +67,7 @@ public final class ComparisonPrinter {
       out.println("minimum / median / maximum (trials)");
       out.println(table(rows, agents));
     }
-    summaries.forEach(summary -> out.println(TrialText.outcomes(summary)));
-    TrialText.repeatCommands(all).forEach(out::println);
+    TrialText.printEnd(out, all, page);
   }
 
   private static List<Row> rows(List<TrialSetSummary> summaries, List<String> agents) {
@@ -119,21 +136,41 @@ public final class ComparisonPrinter {
   }
 
   private static String spread(FigureSummary figure) {
-    return String.format(
-        Locale.ROOT,
-        "%.3f / %.3f / %.3f s (%d)",
-        figure.min(),
-        figure.median(),
-        figure.max(),
-        figure.trials());
+    return "%s / %s / %s (%d)"
+        .formatted(
+            TrialText.number(figure.min()),
+            TrialText.number(figure.median()),
+            TrialText.seconds(figure.max()),
+            figure.trials());
   }
 
-  /** The median of another agent divided by that of the first. */
+  /** The median of another agent divided by that of the first; a dash unless both took any time. */
   private static String ratio(Row row, int agent) {
-    Optional<FigureSummary> baseline = row.byAgent().getFirst().filter(first -> first.median() > 0);
-    Optional<FigureSummary> other = row.byAgent().get(agent);
-    return baseline.isPresent() && other.isPresent()
-        ? String.format(Locale.ROOT, "%.1f", other.get().median() / baseline.get().median())
-        : "";
+    return median(row, 0)
+        .flatMap(first -> median(row, agent).map(other -> ratio(other, first)))
+        .orElse("-");
+  }
+
+  private static Optional<Figure> median(Row row, int agent) {
+    return row.byAgent()
+        .get(agent)
+        .map(FigureSummary::median)
+        .filter(median -> median.value() >= LEAST_SECONDS);
+  }
+
+  /** With two significant digits. A bound is rounded so that it stays true. */
+  private static String ratio(Figure dividend, Figure divisor) {
+    if (dividend.isLowerBound() && divisor.isLowerBound()) {
+      return "unknown";
+    }
+    RoundingMode rounding =
+        dividend.isLowerBound()
+            ? RoundingMode.FLOOR
+            : divisor.isLowerBound() ? RoundingMode.CEILING : RoundingMode.HALF_UP;
+    BigDecimal ratio =
+        BigDecimal.valueOf(dividend.value())
+            .divide(BigDecimal.valueOf(divisor.value()), new MathContext(2, rounding));
+    return (dividend.isLowerBound() ? "at least " : divisor.isLowerBound() ? "at most " : "")
+        + ratio.setScale(ratio.scale() + 2 - ratio.precision()).toPlainString();
   }
 }

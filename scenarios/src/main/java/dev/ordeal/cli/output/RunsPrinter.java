@@ -2,7 +2,6 @@ package dev.ordeal.cli.output;
 
 import static dev.ordeal.terminal.TextTable.text;
 
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.VerdictTable;
 import dev.ordeal.evidence.RunFolder;
@@ -53,21 +52,9 @@ public final class RunsPrinter {
     }
     all.forEach(this::explain);
     TrialText.repeatCommands(all).forEach(out::println);
-    List<String> counts = new ArrayList<>();
-    for (Outcome outcome : Outcome.values()) {
-      TrialText.count(counts, countWith(all, outcome), outcome.text());
-    }
-    TrialText.count(
-        counts, all.stream().filter(each -> each.judgement().isEmpty()).count(), "failed to run");
-    TrialText.count(counts, skipped, "skipped (see the notes above)");
     out.println(
         "%s. All verdicts: %s"
-            .formatted(
-                SafetyFinding.qualified(
-                    String.join(", ", counts),
-                    all.stream().allMatch(FinishedTrial::held),
-                    FinishedTrial.safetyOf(all)),
-                folder.resolve(RunFolder.PAGE)));
+            .formatted(TrialText.total(all, skipped), folder.resolve(RunFolder.PAGE)));
     out.flush();
   }
 
@@ -83,13 +70,6 @@ public final class RunsPrinter {
                 row.promise(),
                 row.outcome().text(),
                 TerminalText.line(row.words())));
-  }
-
-  private static long countWith(List<FinishedTrial> all, Outcome outcome) {
-    return all.stream()
-        .flatMap(trial -> trial.judgement().stream())
-        .filter(judgement -> judgement.outcome() == outcome)
-        .count();
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.ordeal.cli.output;
 
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -57,19 +58,8 @@ public final class SoakPrinter {
             .count();
     out.println();
     List<SafetyFinding> safety =
-        SafetyFinding.ofRuns(rounds.stream().map(SoakRound::safety).toList());
+        RunSafety.headlines(rounds.stream().map(SoakRound::safety).toList());
     new ResultLines(out).print(safety);
-    out.printf(
-        Locale.ROOT,
-        "%s in %.0f min, %s.%n",
-        TerminalText.count(rounds.size(), "round"),
-        rounds.stream().mapToLong(round -> round.lasted().toMillis()).sum() / 60e3,
-        SafetyFinding.qualified(
-            broken.size()
-                + " broken"
-                + (inconclusive == 0 ? "" : ", " + inconclusive + " inconclusive"),
-            broken.isEmpty(),
-            safety));
     for (SoakRound round : broken) {
       round.judgement().verdicts().stream()
           .filter(verdict -> verdict.outcome() == Outcome.FAIL)
@@ -88,6 +78,17 @@ public final class SoakPrinter {
           "Too few rounds to check the agents for leaks; at least %d are required.%n",
           AgentGrowth.LEAST_ROUNDS);
     }
+    out.printf(
+        Locale.ROOT,
+        "%s in %.0f min, %s.%n",
+        TerminalText.count(rounds.size(), "round"),
+        rounds.stream().mapToLong(round -> round.lasted().toMillis()).sum() / 60e3,
+        SafetyFinding.qualified(
+            broken.size()
+                + " broken"
+                + (inconclusive == 0 ? "" : ", " + inconclusive + " inconclusive"),
+            broken.isEmpty(),
+            safety));
     out.flush();
     boolean held = broken.isEmpty() && growth.stream().noneMatch(AgentGrowth::isLeak);
     if (!held) {

@@ -25,7 +25,6 @@ import java.util.stream.Collectors;
  * follow the line.
  */
 public final class TrialLines {
-  private static final String MAIN_PROMISE = "writes-out";
 
   private final PrintWriter out;
   private final int total;
@@ -96,7 +95,10 @@ public final class TrialLines {
       out.print(start);
     }
     out.println(
-        trial.judgement().map(TrialLines::describe).orElse("failed to run: " + trial.failure())
+        trial
+                .judgement()
+                .map(judgement -> describe(judgement, trial.outage().getFirst()))
+                .orElse("failed to run: " + trial.failure())
             + TerminalText.line(SafetyFinding.suffix(safety)));
     newNotes.forEach(out::println);
     newNotes.clear();
@@ -109,7 +111,7 @@ public final class TrialLines {
     }
   }
 
-  static String describe(Judgement judgement) {
+  static String describe(Judgement judgement, Figure writesOut) {
     String asExpected = judgement.surprises().isEmpty() ? " as expected" : "";
     String outcome =
         switch (judgement.outcome()) {
@@ -120,16 +122,9 @@ public final class TrialLines {
                   + ": "
                   + promisesWith(judgement, judgement.outcome());
         };
-    return judgement.verdicts().stream()
-        .filter(verdict -> verdict.promise().equals(MAIN_PROMISE))
-        .flatMap(verdict -> verdict.figures().stream())
-        .findFirst()
-        .map(figure -> outcome + ", " + describe(figure))
-        .orElse(outcome);
-  }
-
-  private static String describe(Figure figure) {
-    return String.format(Locale.ROOT, "%s %.3f %s", figure.name(), figure.value(), figure.unit());
+    return writesOut.hasValue()
+        ? outcome + ", writes out " + TrialText.seconds(writesOut)
+        : outcome;
   }
 
   /** The promises with this outcome, in their order. */

@@ -1,11 +1,16 @@
 package dev.ordeal.cli.output;
 
 import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSetSummary;
+import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /** Texts shared by the printers of trials. */
 final class TrialText {
@@ -60,5 +65,51 @@ final class TrialText {
     if (trials > 0) {
       counts.add(trials + " " + label);
     }
+  }
+
+  /** {@code 2.700 s}, {@code at least 17.431 s} or {@code unknown}. */
+  static String seconds(Figure time) {
+    return time.hasValue() ? number(time) + " s" : time.text();
+  }
+
+  /** The same without the unit. */
+  static String number(Figure time) {
+    return time.hasValue()
+        ? (time.isLowerBound() ? "at least " : "")
+            + String.format(Locale.ROOT, "%.3f", time.value())
+        : time.text();
+  }
+
+  /**
+   * {@code 9 held, 3 broken}, followed by any harm.
+   *
+   * @param skipped how many scenarios could not be run on the environment
+   */
+  static String total(List<FinishedTrial> all, int skipped) {
+    List<String> counts = new ArrayList<>();
+    for (Outcome outcome : Outcome.values()) {
+      count(
+          counts,
+          all.stream()
+              .flatMap(trial -> trial.judgement().stream())
+              .filter(judgement -> judgement.outcome() == outcome)
+              .count(),
+          outcome.text());
+    }
+    count(counts, all.stream().filter(each -> each.judgement().isEmpty()).count(), "failed to run");
+    count(counts, skipped, "skipped (see the notes above)");
+    return SafetyFinding.qualified(
+        counts.isEmpty() ? "nothing was run" : String.join(", ", counts),
+        all.stream().allMatch(FinishedTrial::held),
+        FinishedTrial.safetyOf(all));
+  }
+
+  /** The end of the output: each set, the commands that repeat trials, the page, and the total. */
+  static void printEnd(PrintWriter out, List<FinishedTrial> all, Optional<Path> page) {
+    TrialSetSummary.each(all).forEach(summary -> out.println(outcomes(summary)));
+    repeatCommands(all).forEach(out::println);
+    page.ifPresent(file -> out.println("page: " + file));
+    out.println("In all: " + total(all, 0) + ".");
+    out.flush();
   }
 }

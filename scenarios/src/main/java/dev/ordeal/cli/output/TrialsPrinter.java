@@ -3,14 +3,16 @@ package dev.ordeal.cli.output;
 import static dev.ordeal.terminal.TextTable.number;
 import static dev.ordeal.terminal.TextTable.text;
 
+import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.terminal.TextTable;
 import dev.ordeal.trials.FigureSummary;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSetSummary;
-import dev.ordeal.world.DurationText;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Prints the summary of trials. */
 public final class TrialsPrinter {
@@ -23,7 +25,17 @@ public final class TrialsPrinter {
   /** One figure of one set; scenario and agent are named in the first row of a set only. */
   private record Row(String scenario, String agent, FigureSummary figure) {}
 
+  /** For trials without a current page. */
   public void print(List<FinishedTrial> all) {
+    print(all, Optional.empty());
+  }
+
+  /** For trials whose page was written into {@code folder}. */
+  public void print(List<FinishedTrial> all, Path folder) {
+    print(all, Optional.of(folder.resolve(RunFolder.PAGE)));
+  }
+
+  private void print(List<FinishedTrial> all, Optional<Path> page) {
     List<TrialSetSummary> summaries = TrialSetSummary.each(all);
     List<Row> rows = rows(summaries);
     SafetyPrinter.print(out, all);
@@ -31,8 +43,7 @@ public final class TrialsPrinter {
     if (!rows.isEmpty()) {
       out.println(table(rows));
     }
-    summaries.forEach(summary -> out.println(TrialText.outcomes(summary)));
-    TrialText.repeatCommands(all).forEach(out::println);
+    TrialText.printEnd(out, all, page);
   }
 
   private static List<Row> rows(List<TrialSetSummary> summaries) {
@@ -59,12 +70,8 @@ public final class TrialsPrinter {
             text("agent", Row::agent),
             text("time", row -> row.figure().figure()),
             number("trials", row -> Integer.toString(row.figure().trials())),
-            number("minimum", row -> seconds(row.figure().min())),
-            number("median", row -> seconds(row.figure().median())),
-            number("maximum", row -> seconds(row.figure().max()))));
-  }
-
-  private static String seconds(double value) {
-    return DurationText.seconds(Math.round(value * 1e9));
+            number("minimum", row -> TrialText.seconds(row.figure().min())),
+            number("median", row -> TrialText.seconds(row.figure().median())),
+            number("maximum", row -> TrialText.seconds(row.figure().max()))));
   }
 }

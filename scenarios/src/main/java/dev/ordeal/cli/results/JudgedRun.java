@@ -152,10 +152,6 @@ public record JudgedRun(
   /** Rewrites the page of the run and returns its path. */
   public Path writePage() {
     return StoredPage.write(
-        new RunFolder(folder),
-        scenario,
-        evidence,
-        judgement,
-        StoredPage.details(scenario, safety.findings()));
+        new RunFolder(folder), scenario, evidence, judgement, StoredPage.details(scenario, safety));
   }
 }

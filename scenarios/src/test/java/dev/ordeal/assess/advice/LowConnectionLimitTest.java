@@ -47,6 +47,8 @@ class LowConnectionLimitTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.ofNullable(left),
             Timings.of(subject.plan()),
             List.of(),

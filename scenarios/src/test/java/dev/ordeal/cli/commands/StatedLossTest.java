@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StatedLossTest {
   private static final String LOSS =
       "\\d+ acknowledged writes were lost \\(the objective does not forbid it\\)";
-  private static final String HELD = "<h1>Held, but acknowledged writes were lost</h1>";
+  private static final String HELD = "<h1>Held, but 40 acknowledged writes were lost</h1>";
 
   @TempDir Path folder;
   private CertifiedSample sample;

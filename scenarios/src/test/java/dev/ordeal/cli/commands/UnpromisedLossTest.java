@@ -20,7 +20,7 @@ class UnpromisedLossTest {
   private static final String SCENARIO = "library/primary-isolated-with-its-clients.yaml";
   private static final String LOSS =
       "\\d+ acknowledged writes were lost \\(no promise forbids it\\)";
-  private static final String BUT = "held, but acknowledged writes were lost";
+  private static final String BUT = "held, but \\d+ acknowledged writes were lost";
 
   @TempDir Path folder;
 
@@ -73,7 +73,7 @@ class UnpromisedLossTest {
     ReportCommand.write(run, folder.resolve("allure"), new ArrayList<>());
     JsonNode result = JsonMapper.shared().readTree(first("allure", "-result.json"));
     assertThat(result.path("status").asString()).isEqualTo("skipped");
-    assertThat(result.path("name").asString()).startsWith(BUT);
+    assertThat(result.path("name").asString()).matches(BUT + ".*");
     assertThat(result.path("description").asString())
         .startsWith("time without writes: ")
         .containsPattern(LOSS);
@@ -83,18 +83,18 @@ class UnpromisedLossTest {
   void several_scenarios() throws IOException {
     assertThat(call("run", SCENARIO, "library/switchover-under-load.yaml"))
         .containsPattern(LOSS)
-        .containsSubsequence("| lost writes", "not tested", "| promise", "2 " + BUT);
+        .containsSubsequence("| lost writes", "not tested", "| promise")
+        .containsPattern("2 " + BUT + ".*\\R$");
     Path trials = first("runs", "");
     assertThat(trials.resolve("page.html"))
         .content()
+        .containsPattern(BUT)
         .contains(
-            "<header class=\"inconclusive\">",
-            BUT,
-            "<a class=\"inconclusive\"",
-            "<a class=\"held\"");
+            "<header class=\"inconclusive\">", "<a class=\"inconclusive\"", "<a class=\"held\"");
     assertThat(trials.resolve("results.json")).content().containsPattern(LOSS);
     assertThat(Called.with("judge", trials.toString()).output())
-        .contains("| lost writes", "1 " + BUT);
+        .contains("| lost writes")
+        .containsPattern("1 " + BUT);
   }
 
   @Test

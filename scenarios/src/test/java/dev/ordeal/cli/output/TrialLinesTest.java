@@ -2,6 +2,8 @@ package dev.ordeal.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.certificate.OutageFigures;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
@@ -47,7 +49,9 @@ class TrialLinesTest {
     var figure = new Figure("writes out", 17.351, "s");
     var verdict =
         new Verdict("writes-out", "at most 10 s", outcome, "", List.of(), List.of(figure));
-    return TrialLines.describe(new Judgement(List.of(verdict), expected));
+    return TrialLines.describe(
+        new Judgement(List.of(verdict), expected),
+        OutageFigures.length(List.of(verdict), RunSafety.UNKNOWN));
   }
 
   @Test

@@ -1,0 +1,36 @@
+package dev.ordeal.certificate;
+
+import dev.ordeal.checks.Figure;
+import dev.ordeal.checks.Verdict;
+import dev.ordeal.names.Internal;
+import java.util.List;
+
+/**
+ * The time without writes that all views of a run state, with the certainty that it was judged
+ * with.
+ */
+@Internal
+public final class OutageFigures {
+  public static final String PROMISE = "writes-out";
+  public static final String LENGTH = "writes out";
+
+  private OutageFigures() {}
+
+  /** The figures of the promise, the length first; without them, only the safety fact. */
+  public static List<Figure> of(List<Verdict> verdicts, RunSafety safety) {
+    return verdicts.stream()
+        .filter(verdict -> verdict.promise().equals(PROMISE) && !verdict.figures().isEmpty())
+        .map(Verdict::figures)
+        .findFirst()
+        .orElseGet(() -> List.of(figure(safety.outage())));
+  }
+
+  public static Figure length(List<Verdict> verdicts, RunSafety safety) {
+    return of(verdicts, safety).getFirst();
+  }
+
+  private static Figure figure(ObservedFact outage) {
+    var figure = new Figure(LENGTH, outage.value().orElse(Double.NaN), "s");
+    return outage.isLowerBound() ? figure.asLowerBound() : figure;
+  }
+}
