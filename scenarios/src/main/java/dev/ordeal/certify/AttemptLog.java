@@ -21,9 +21,10 @@ import java.util.Optional;
  * earlier ones: a certification that is repeated often enough succeeds by chance. Each has a file
  * in a folder beside the key.
  */
-public record AttemptLog(Path folder) {
+public record AttemptLog(Path key, Path folder) {
   public static AttemptLog beside(Path key) {
     return new AttemptLog(
+        key,
         key.resolveSibling(
             String.valueOf(key.getFileName()).replaceFirst("\\.pem$", "") + ".attempts"));
   }
@@ -54,10 +55,11 @@ public record AttemptLog(Path folder) {
     return folderOf(plan).resolve(plan.started().toEpochMilli() + ".json");
   }
 
-  /** A key may be in a read-only folder, as the secrets of a CI job are. */
+  /** A key may be in a read-only folder, as the secrets of a CI job are, or on another machine. */
   private boolean isKept() {
-    return Files.isWritable(
-        Files.exists(folder) ? folder : folder.toAbsolutePath().resolveSibling(""));
+    return Files.exists(key)
+        && Files.isWritable(
+            Files.exists(folder) ? folder : folder.toAbsolutePath().resolveSibling(""));
   }
 
   private void write(CertificationPlan plan, Optional<Certification.Result> result) {

@@ -88,7 +88,11 @@ class BesideEngineIT {
   @Test
   void verify_compares_certified_files_that_no_argument_names() throws Exception {
     Path project = folder.resolve("my project");
-    assertThat(CertifiedSample.in(project).certify(folder.resolve("certified")).exitCode())
+    assertThat(
+            CertifiedSample.in(project)
+                .allowingLoss()
+                .certify(folder.resolve("certified"))
+                .exitCode())
         .isZero();
     Files.copy(project.resolve("new.pub"), folder.resolve("certified/key.pub"));
     String[] verify = {"verify", "certified/certificate.html", "--key", "certified/key.pub"};
@@ -96,7 +100,7 @@ class BesideEngineIT {
 
     int unchanged = start(output, verify).waitFor();
 
-    assertThat(output).content().contains("Genuine and up to date.").doesNotContain("not found");
+    assertThat(output).content().contains("Genuine and up to date").doesNotContain("not found");
     assertThat(unchanged).isZero();
 
     CertifiedSample.change(project.resolve("patroni.yml"), "ttl: 5", "ttl: 60");
@@ -110,7 +114,11 @@ class BesideEngineIT {
   @Test
   void verify_finds_certified_files_from_the_target_of_a_linked_folder() throws Exception {
     Path project = folder.resolve("archive/v1");
-    assertThat(CertifiedSample.in(project).certify(project.resolve("certified")).exitCode())
+    assertThat(
+            CertifiedSample.in(project)
+                .allowingLoss()
+                .certify(project.resolve("certified"))
+                .exitCode())
         .isZero();
     Files.createSymbolicLink(folder.resolve("latest"), Path.of("archive/v1/certified"));
     Files.copy(project.resolve("new.pub"), folder.resolve("key.pub"));
@@ -127,7 +135,11 @@ class BesideEngineIT {
   @Test
   void verify_is_inconclusive_if_a_certified_file_is_withheld() throws Exception {
     Path project = folder.resolve("my project");
-    assertThat(CertifiedSample.in(project).certify(folder.resolve("certified")).exitCode())
+    assertThat(
+            CertifiedSample.in(project)
+                .allowingLoss()
+                .certify(folder.resolve("certified"))
+                .exitCode())
         .isZero();
     Files.copy(project.resolve("new.pub"), folder.resolve("certified/key.pub"));
     String[] verify = {"verify", "certified/certificate.html", "--key", "certified/key.pub"};
@@ -138,7 +150,7 @@ class BesideEngineIT {
     int moved = start(output, verify).waitFor();
 
     assertThat(output).content().contains("not checked for changes: goal.yaml");
-    assertThat(moved).isZero();
+    assertThat(moved).isEqualTo(ExitCode.INCONCLUSIVE.number());
 
     Files.copy(project.resolve("new.pem"), certified);
     int withheld = start(output, verify).waitFor();

@@ -120,7 +120,7 @@ public record JudgedRun(
     return plan.flatMap(found -> reader.readKept(found, file, new Problems()))
         .or(() ->
             environment.isPresent()
-                ? ScenarioReader.read(file, environment.get(), problems)
+                ? KeptEnvironment.read(file, environment.get(), problems)
                 : ScenarioReader.read(file, problems));
   }
 

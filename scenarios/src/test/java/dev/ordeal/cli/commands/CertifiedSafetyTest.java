@@ -3,6 +3,7 @@ package dev.ordeal.cli.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.cli.Called;
+import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -169,5 +170,22 @@ class CertifiedSafetyTest {
     assertThat(inContainers.output())
         .contains("world is now simulated")
         .doesNotContain("agent is now", "postgresql is now");
+  }
+
+  @Test
+  void what_a_certificate_never_contains_is_named() throws IOException {
+    scenario("crash", "", CRASH, IN_TIME);
+    Path file = folder.resolve("crash.yaml");
+    // The mark stands where an application's secrets were; an application cannot be simulated.
+    Files.writeString(file, "about: a token " + SecretMask.HIDDEN + "\n" + Files.readString(file));
+    certify("state", "crash.yaml");
+
+    Called called = verify("state");
+
+    assertThat(called.exitCode()).isZero();
+    assertThat(called.output())
+        .contains(
+            "not compared the application's secrets in crash.yaml",
+            "not compared three-nodes.yaml, which came from Ordeal");
   }
 }
