@@ -99,11 +99,10 @@ final class Checksums {
         changed.add(file + ":1:1: the file was deleted after the run");
         continue;
       }
-      byte[] found = Files.readAllBytes(file);
-      if (!Sha256.matches(recorded, found)) {
+      if (!Sha256.matches(recorded, file)) {
         changed.add(
             "%s:1:1: the file was changed after the run: its SHA-256 is %s, but %s records %s"
-                .formatted(file, Sha256.brief(Sha256.of(found)), FILE, Sha256.brief(recorded)));
+                .formatted(file, Sha256.brief(Sha256.of(file)), FILE, Sha256.brief(recorded)));
       }
     }
     return changed;

@@ -1,6 +1,8 @@
 package dev.ordeal.evidence;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,9 +53,10 @@ public final class LogExcerpt {
     Instant start = Instant.parse(run.startedAt());
     Instant from = start.plusNanos(fromNs).minus(BEFORE);
     Instant to = start.plusNanos(toNs).plus(AFTER);
-    try {
-      // Logs may contain any bytes; invalid UTF-8 is replaced.
-      String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+    // Logs may contain any bytes; invalid UTF-8 is replaced.
+    try (var text =
+        new BufferedReader(
+            new InputStreamReader(Files.newInputStream(log), StandardCharsets.UTF_8))) {
       return shortened(
           text.lines()
               .filter(line -> instant(line).filter(at -> isWithin(at, from, to)).isPresent())

@@ -1,14 +1,18 @@
 package dev.ordeal.evidence;
 
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.stream.Stream;
 
 /** Computes and compares SHA-256 hashes of files. */
 public final class Sha256 {
@@ -44,12 +48,41 @@ public final class Sha256 {
    * version control may convert them, and they have no meaning in YAML and JSON.
    */
   public static boolean matches(String hash, byte[] bytes) {
-    if (hash.equals(of(bytes))) {
+    try {
+      return hash.equals(of(bytes)) || matchesConverted(hash, new ByteArrayInputStream(bytes));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  /** The same for a file, which is not read into memory as a whole. */
+  public static boolean matches(String hash, Path file) throws IOException {
+    if (hash.equals(of(file))) {
       return true;
     }
-    String text = new String(bytes, StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
-    return hash.equals(of(text.getBytes(StandardCharsets.ISO_8859_1)))
-        || hash.equals(of(text.replace("\n", "\r\n").getBytes(StandardCharsets.ISO_8859_1)));
+    try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+      return matchesConverted(hash, in);
+    }
+  }
+
+  private static boolean matchesConverted(String hash, InputStream text) throws IOException {
+    MessageDigest unix = digest();
+    MessageDigest windows = digest();
+    int previous = -1;
+    int next;
+    do {
+      next = text.read();
+      if (previous == '\n') {
+        windows.update((byte) '\r');
+      }
+      if (previous >= 0 && !(previous == '\r' && next == '\n')) {
+        unix.update((byte) previous);
+        windows.update((byte) previous);
+      }
+      previous = next;
+    } while (next >= 0);
+    return Stream.of(unix, windows)
+        .anyMatch(each -> hash.equals(HexFormat.of().formatHex(each.digest())));
   }
 
   /** The first digits of the hash, enough to distinguish files. */
