@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Writes an Allure result for a finished run, from its folder and its verdicts. */
@@ -47,7 +48,7 @@ public final class AllureWriter {
    * @param facts a violation among them makes a result that would pass skipped
    * @throws UncheckedIOException when the folder cannot be read or the results cannot be written
    */
-  public static synchronized void write(
+  public static void write(
       Path runFolder,
       Evidence evidence,
       List<Check> promises,
@@ -56,6 +57,33 @@ public final class AllureWriter {
       String repeat,
       Path results,
       RunSafety facts) {
+    write(
+        runFolder,
+        evidence,
+        promises,
+        verdicts,
+        expected,
+        repeat,
+        results,
+        facts,
+        Optional.empty());
+  }
+
+  /**
+   * The same for a run that was judged again, whose stored page may have other verdicts.
+   *
+   * @param page gives the page to attach instead
+   */
+  public static synchronized void write(
+      Path runFolder,
+      Evidence evidence,
+      List<Check> promises,
+      List<Verdict> verdicts,
+      Expected expected,
+      String repeat,
+      Path results,
+      RunSafety facts,
+      Optional<Supplier<String>> page) {
     List<SafetyFinding> safety = RunSafety.headlines(List.of(facts));
     Figure writesOut = OutageFigures.length(verdicts, facts);
     try {
@@ -79,7 +107,7 @@ public final class AllureWriter {
       lifecycle.startTestCase(result.getUuid());
       var attachments = new Attachments(lifecycle, folder);
       if (result.getStatus() != Status.PASSED) {
-        attachments.addPage();
+        attachments.addPage(page.map(Supplier::get));
       }
       attachments.add(evidence, promises, verdicts, writesOut, repeat);
       lifecycle.stopTestCase(result.getUuid());

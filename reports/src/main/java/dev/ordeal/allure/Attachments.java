@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 
 /** Attaches the timeline, the verdicts and the files of a run folder to the current test case. */
@@ -47,12 +48,14 @@ record Attachments(AllureLifecycle lifecycle, RunFolder folder) {
   }
 
   /**
-   * The page of the run, if it has one. Reviewers open it where something did not hold; for all
-   * others the picture does, and saves a third of a megabyte each.
+   * The current page of the run, or else the stored one if there is any. Reviewers open it where
+   * something did not hold; for all others the picture does, and saves a third of a megabyte each.
    */
-  void addPage() throws IOException {
+  void addPage(Optional<String> current) throws IOException {
     Path page = folder.path().resolve(RunFolder.PAGE);
-    if (Files.isRegularFile(page)) {
+    if (current.isPresent()) {
+      add(RunFolder.PAGE, "text/html", "html", current.get());
+    } else if (Files.isRegularFile(page)) {
       try (InputStream in = Files.newInputStream(page)) {
         lifecycle.addAttachment(RunFolder.PAGE, "text/html", "html", in);
       }

@@ -64,7 +64,7 @@ public final class StoredPage {
   }
 
   /** A failure gives an error page instead of an exception, which would lose the verdict. */
-  private static String html(
+  public static String html(
       RunFolder folder,
       Scenario scenario,
       Evidence evidence,

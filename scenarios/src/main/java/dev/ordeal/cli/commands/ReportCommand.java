@@ -9,6 +9,7 @@ import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.trials.Folders;
 import dev.ordeal.trials.RepeatCommand;
+import dev.ordeal.trials.StoredPage;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,19 +118,27 @@ public final class ReportCommand extends Subcommand {
 
   /** Judges the run again and writes its result. */
   static void write(Path run, Path results, List<String> errors) throws IOException {
-    Optional<JudgedRun> judged = JudgedRun.of(run, Optional.empty(), errors);
-    if (judged.isPresent()) {
-      var description = judged.get().evidence().run();
-      AllureWriter.write(
-          run,
-          judged.get().evidence(),
-          judged.get().scenario().promises(),
-          judged.get().judgement().verdicts(),
-          judged.get().judgement().expected(),
-          RepeatCommand.of(description, run),
-          results,
-          judged.get().safety());
-    }
+    JudgedRun.of(run, Optional.empty(), errors)
+        .ifPresent(judged ->
+            AllureWriter.write(
+                run,
+                judged.evidence(),
+                judged.scenario().promises(),
+                judged.judgement().verdicts(),
+                judged.judgement().expected(),
+                RepeatCommand.of(judged.evidence().run(), run),
+                results,
+                judged.safety(),
+                Optional.of(() -> page(judged))));
+  }
+
+  private static String page(JudgedRun run) {
+    return StoredPage.html(
+        new RunFolder(run.folder()),
+        run.scenario(),
+        run.evidence(),
+        run.judgement(),
+        StoredPage.details(run.scenario(), run.safety()));
   }
 
   private static boolean holdsResults(Path folder) throws IOException {

@@ -73,6 +73,7 @@ public final class SoakPrinter {
     }
     List<AgentGrowth> growth = AgentGrowth.of(rounds.stream().map(SoakRound::agents).toList());
     growth.forEach(this::print);
+    boolean leaks = growth.stream().anyMatch(AgentGrowth::isLeak);
     if (growth.isEmpty()) {
       out.printf(
           "Too few rounds to check the agents for leaks; at least %d are required.%n",
@@ -86,12 +87,12 @@ public final class SoakPrinter {
         SafetyFinding.qualified(
             broken.size()
                 + " broken"
-                + (inconclusive == 0 ? "" : ", " + inconclusive + " inconclusive"),
-            broken.isEmpty(),
+                + (inconclusive == 0 ? "" : ", " + inconclusive + " inconclusive")
+                + (leaks ? ", and an agent leaks" : ""),
+            broken.isEmpty() && !leaks,
             safety));
     out.flush();
-    boolean held = broken.isEmpty() && growth.stream().noneMatch(AgentGrowth::isLeak);
-    if (!held) {
+    if (leaks || !broken.isEmpty()) {
       return ExitCode.BROKEN;
     }
     long judged = rounds.stream().filter(round -> round.judgement().isConclusive()).count();

@@ -8,6 +8,7 @@ import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,5 +64,23 @@ class ReportCommandTest {
     assertThat(new AllureTool(List.of("npx", "--yes", AllureTool.PACKAGE)).progress())
         .contains("npm downloads");
     assertThat(new AllureTool(List.of("allure")).progress()).doesNotContain("npm");
+  }
+
+  @Test
+  void the_attached_page_has_the_verdict_of_the_report_and_not_an_earlier_one() throws IOException {
+    Path scenario =
+        Path.of(
+            System.getProperty("ordeal.home"),
+            "scenarios/src/test/resources/formats/judged-run-1/server-crashes.yaml");
+    Called.with("run", scenario.toString(), "--world=simulated", "--seed=7", "--runs=" + folder);
+    Path run = ReportCommand.runsIn(folder).getFirst();
+    Files.writeString(run.resolve("page.html"), "<h1>Held</h1>");
+    ReportCommand.write(run, folder.resolve("results"), new ArrayList<>());
+    try (var files = Files.list(folder.resolve("results"))) {
+      assertThat(files.filter(file -> file.toString().endsWith(".html")).findFirst().orElseThrow())
+          .content()
+          .contains("<h1>Broken")
+          .doesNotContain("<h1>Held");
+    }
   }
 }
