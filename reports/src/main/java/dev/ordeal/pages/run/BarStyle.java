@@ -22,7 +22,7 @@ record BarStyle(String legend, Color colour, Color textColour) {
       case REPLICA -> onLight("replica", 0xB8CFE5);
       case ROUTES, ANSWERS -> onLight("", 0xE4EBF2);
       case CLOSED -> onLight("refuses connections", 0xF3C6B8);
-      case CHANGING -> onLight("changes too often to draw", 0xE8853A);
+      case CHANGING -> onLight("changes too often to draw", 0xA9A9A9);
       case SILENT -> onLight("no answer", 0xC9C9C9);
     };
   }

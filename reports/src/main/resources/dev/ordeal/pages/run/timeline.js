@@ -113,7 +113,7 @@
     const usual = d3.quantile(intervals, 0.9, (i) => rate(all(i), i)) || 1;
     const up = d3.scaleLinear([0, 1.4 * usual], [y + h, y]).clamp(true);
     const steps = intervals
-      .filter((i) => shown(found.edges[i + 1]) >= left && shown(found.edges[i]) <= left + width)
+      .filter((i) => shown(found.edges[i + 1]) > left + 0.5 && shown(found.edges[i]) < left + width - 0.5)
       .flatMap((i) => [[found.edges[i], i], [found.edges[i + 1], i]]);
     const area = (bottom, top) =>
       d3
@@ -274,8 +274,9 @@
         bars(each.rows[1], y + ROW, ROW, []);
         y += 2 * ROW;
       } else {
-        lane(each.name, ROW * Math.max(1, each.rows.length));
-        each.rows.forEach((row) => {
+        const rows = each.rows.length ? each.rows : [[]];
+        lane(each.name, ROW * rows.length);
+        rows.forEach((row) => {
           bars(row, y, ROW - 1);
           y += ROW;
         });

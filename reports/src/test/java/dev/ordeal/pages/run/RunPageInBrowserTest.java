@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.ordeal.checks.ApplicationRuns;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.ServiceRestored;
+import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.Phase;
 import dev.ordeal.pages.PowerLoss;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -319,5 +321,31 @@ class RunPageInBrowserTest {
                 .asString())
         .isEqualTo("exact");
     assertThat(browser.evaluate(OVERFLOWING).toString()).isEqualTo("[]");
+  }
+
+  @Test
+  void a_run_without_faults_shows_its_longest_outage_and_no_lane_covers_another() throws Exception {
+    var run =
+        new EvidenceBuilder()
+            .phase(1_000, Phase.FAULTS)
+            .appends("node1", 0, 5_000, 20, 1)
+            .failing(5_000, 8_000, 20, ClientOutcome.INDEFINITE)
+            .appends("node1", 8_000, 12_000, 20, 1)
+            .ended(12_000);
+    browser.open(
+        Files.writeString(
+            folder.resolve("calm.html"), PagesOfRuns.page(run, folder, Expected.HOLDS, List.of())),
+        1280,
+        800,
+        false);
+    assertThat(text(".outage .figure")).startsWith("3.02 s without writes");
+    assertThat(
+            browser
+                .evaluate(
+                    "[...document.querySelectorAll('#chart .band')].map(each =>"
+                        + " each.getBoundingClientRect()).every((band, i, all) => i === 0 ||"
+                        + " band.top >= all[i - 1].bottom)")
+                .asBoolean())
+        .isTrue();
   }
 }
