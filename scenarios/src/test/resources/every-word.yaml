@@ -51,7 +51,7 @@ environment:
   postgresql: { parameters: { work_mem: 8MB } }
   disk: 1GB
   storage: block # memory
-  data: { size: 100MB } # file
+  data: { file: dump.sql, cache: on } # size
 workload:
   background:
     pgbench: { clients: 2, rate: 10/s, builtin: tpcb-like } # simple-update, select-only; script
