@@ -9,7 +9,6 @@ import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Scalars;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The safety promises that a scenario makes unless it sets its own bounds, or allows the harm. */
@@ -73,7 +72,7 @@ public final class DefaultPromises {
     return ConfiguredSetting.of(step.action())
         .anyMatch(setting ->
             setting.path().equals("synchronous_mode")
-                && Set.of("on", "true", "yes", "1", "quorum").contains(setting.value()));
+                && List.of("on", "true", "yes", "1", "quorum").contains(setting.value()));
   }
 
   /** The word under {@code allow} that withdraws the default promise. */
