@@ -4,6 +4,9 @@
 // as "label=org.testcontainers.sessionId=1f0c&label=org.testcontainers=true", reads "ACK" for each,
 // and keeps the connection open. When no connection has been open for 10 seconds, every container,
 // network and volume that matches one of the lines is removed, and the reaper ends. Images stay.
+//
+// If REAPER_TOKEN is set, a connection must begin with a line that has this label. Any other one is
+// closed without effect, so that whoever reaches the port cannot have things removed.
 package main
 
 import (
@@ -14,6 +17,7 @@ import (
 	"net"
 	"os"
 	"os/signal"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -44,31 +48,28 @@ func main() {
 	defer cancel()
 	wanted := &filterSet{}
 	connections := make(chan int)
-	go accept(listener, wanted, connections)
+	go accept(listener, os.Getenv("REAPER_TOKEN"), wanted, connections)
 	waitUntilAbandoned(stopped, connections, connectionTimeout, reconnectionTimeout)
 	listener.Close()
 
 	newEngine("/var/run/docker.sock").removeAll(wanted.all())
 }
 
-// accept serves each connection and reports +1 when it opens, -1 when it closes.
-func accept(listener net.Listener, wanted *filterSet, connections chan<- int) {
+func accept(listener net.Listener, token string, wanted *filterSet, connections chan<- int) {
 	for {
 		connection, err := listener.Accept()
 		if err != nil {
 			return
 		}
-		connections <- +1
-		go func() {
-			serve(connection, wanted)
-			connections <- -1
-		}()
+		go serve(connection, token, wanted, connections)
 	}
 }
 
-// serve answers every line that is a filter; one that is not gets no answer, as in Ryuk.
-func serve(connection net.Conn, wanted *filterSet) {
+// serve answers every line that is a filter; one that is not gets no answer, as in Ryuk. It reports
+// +1 when the connection is admitted, and -1 when it then closes.
+func serve(connection net.Conn, token string, wanted *filterSet, connections chan<- int) {
 	defer connection.Close()
+	admitted := false
 	lines := bufio.NewScanner(connection)
 	for lines.Scan() {
 		if lines.Text() == "" {
@@ -78,6 +79,15 @@ func serve(connection net.Conn, wanted *filterSet) {
 		if err != nil {
 			log.Printf("refused %q: %v", lines.Text(), err)
 			continue
+		}
+		if !admitted {
+			if token != "" && !slices.Contains(labels, token) {
+				log.Printf("refused %s: no token", connection.RemoteAddr())
+				return
+			}
+			admitted = true
+			connections <- +1
+			defer func() { connections <- -1 }()
 		}
 		wanted.add(labels)
 		if _, err := fmt.Fprintln(connection, "ACK"); err != nil {

@@ -15,6 +15,7 @@ import java.net.NetworkInterface;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ import org.testcontainers.dockerclient.TransportConfig;
 
 /**
  * Publishes the reaper's port on loopback only. The engine's default is every address of the
- * machine, and any client that reaches the reaper can have containers removed.
+ * machine. The reaper also gets a token, without which no client can have containers removed.
  *
  * <p>Inside a container Testcontainers connects to the gateway of the engine's bridge. On the
  * engine's own network a {@link ReaperRelay} listens there; from any other network the port has to
@@ -49,6 +50,16 @@ public final class ReaperBinding implements CreateContainerCmdModifier {
     if (host != null && published != null && TestcontainersSetup.isReaper(create.getImage())) {
       // SELinux denies a confined container the engine's socket.
       host.withSecurityOpts(List.of("label=disable"));
+      // A remote engine publishes the port on any address. Only this process knows the session's
+      // ID.
+      List<String> variables =
+          new ArrayList<>(List.of(Objects.requireNonNullElse(create.getEnv(), new String[0])));
+      variables.add(
+          "REAPER_TOKEN=%s=%s"
+              .formatted(
+                  DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL,
+                  DockerClientFactory.SESSION_ID));
+      create.withEnv(variables);
       DockerClientFactory factory = DockerClientFactory.instance();
       TransportConfig transport = factory.getTransportConfig();
       // The reaper gets its name after this call.
