@@ -95,10 +95,10 @@ public final class SigningKey {
     Files.createDirectories(
         folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(FOLDER_MODE)));
     String text = Pem.PRIVATE_KEY.text(pair.getPrivate().getEncoded()) + made.publicKey.pem();
-    // The permissions are set at creation: nobody can open the file before.
+    // This fails if the key exists, so that none is ever replaced.
     Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER));
     try {
-      Files.writeString(file, text);
+      AtomicFile.write(file, text.getBytes(StandardCharsets.US_ASCII), OWNER);
       AtomicFile.save(publicFile(file), made.publicKey.pem());
     } catch (IOException incomplete) {
       Files.delete(file);
