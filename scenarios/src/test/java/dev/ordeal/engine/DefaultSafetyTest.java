@@ -9,8 +9,6 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** What a run promises and does without being asked. */
@@ -42,15 +40,17 @@ class DefaultSafetyTest {
             .formatted(environment, rest));
   }
 
-  private static Map<String, Verdict> verdicts(Scenario scenario) {
+  private static Verdict verdict(String promise, Scenario scenario) {
     return Judgement.of(scenario, SimulatedRun.run(scenario, 1)).verdicts().stream()
-        .collect(Collectors.toMap(Verdict::promise, each -> each));
+        .filter(each -> each.promise().equals(promise))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
   void a_synchronous_loss_breaks_a_promise_unless_it_is_allowed() {
     Verdict lost =
-        verdicts(scenario("three-nodes-quorum", FORCED_FAILOVER)).get("acknowledged-writes-lost");
+        verdict("acknowledged-writes-lost", scenario("three-nodes-quorum", FORCED_FAILOVER));
 
     assertThat(lost.outcome()).isEqualTo(Outcome.FAIL);
     assertThat(lost.words()).contains("`allow: lost-writes`");
@@ -64,7 +64,7 @@ class DefaultSafetyTest {
 
   @Test
   void two_primaries_break_a_promise_unless_they_are_allowed() {
-    assertThat(verdicts(scenario("three-nodes", TWO_PRIMARIES)).get("leaders-at-once").outcome())
+    assertThat(verdict("leaders-at-once", scenario("three-nodes", TWO_PRIMARIES)).outcome())
         .isEqualTo(Outcome.FAIL);
     assertThat(scenario("three-nodes", TWO_PRIMARIES + "allow: split-brain").promisedByDefault())
         .isEmpty();
@@ -87,16 +87,16 @@ class DefaultSafetyTest {
   @Test
   void the_last_fault_lasts_as_long_as_it_says() {
     Verdict stale =
-        verdicts(
-                scenario(
-                    "three-nodes",
-                    """
-                    steps:
-                      - cut: { between: any-replica, and: leader, services: postgresql, by: refusal }
-                        for: 8s
-                    promises: { reads-stale: { at-most: 5s } }
-                    """))
-            .get("reads-stale");
+        verdict(
+            "reads-stale",
+            scenario(
+                "three-nodes",
+                """
+                steps:
+                  - cut: { between: any-replica, and: leader, services: postgresql, by: refusal }
+                    for: 8s
+                promises: { reads-stale: { at-most: 5s } }
+                """));
 
     assertThat(stale.outcome()).isEqualTo(Outcome.FAIL);
     assertThat(stale.figures().getFirst().value()).isGreaterThan(7.5);

@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -69,7 +70,9 @@ class GuardedRecorderTest {
                         }
                       };
                   var engine = new AtomicReference<ScenarioEngine>();
-                  var recorder = new GuardedRecorder(disk, () -> engine.get().interrupt("full"));
+                  var recorder =
+                      new GuardedRecorder(
+                          disk, () -> Objects.requireNonNull(engine.get()).interrupt("full"));
                   try (var environment =
                       new SimulatedEnvironment(scenario.plan(), world, Set.of())) {
                     engine.set(
@@ -80,7 +83,8 @@ class GuardedRecorderTest {
                             recorder,
                             List.of(seen::add),
                             Optional.empty()));
-                    recorder.during(() -> engine.get().run(Environment::start));
+                    recorder.during(
+                        () -> Objects.requireNonNull(engine.get()).run(Environment::start));
                   }
                 }))
         .extracting(FailureText::of)
