@@ -252,7 +252,11 @@ final class ActionExecutor {
       case Action.Restart(boolean primary, var upstream) -> {
         Optional<Duration> timeout = pending.takeRestart();
         if (primary) {
-          seen.lease().id().ifPresent(keeper::guardServer);
+          // A lease that does not hold the leader key must not extend the guardian's deadline.
+          seen.lease()
+              .id()
+              .filter(id -> seen.store().leader().map(LeaderKey::lease).equals(Optional.of(id)))
+              .ifPresent(keeper::guardServer);
         }
         yield begin(
             Job.Kind.RESTART,
