@@ -18,6 +18,7 @@ import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.model.WalComparison;
+import dev.ordeal.agent.postgres.control.AbandonedTimeline;
 import dev.ordeal.agent.postgres.control.ConfigurationReload;
 import dev.ordeal.agent.postgres.control.Divergence;
 import dev.ordeal.agent.postgres.control.HistoryArchiving;
@@ -66,6 +67,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   private final ReplicaStreaming streaming;
   private final ServerPromotion promotion;
   private final HistoryArchiving histories;
+  private final AbandonedTimeline abandoned;
   private final ServerCheckpoint checkpoint;
   private final SlotUpkeep slots;
   private final LogicalSlotUpkeep logicalSlots;
@@ -90,6 +92,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     this.streaming = new ReplicaStreaming(parts, reload, inspection);
     this.promotion = new ServerPromotion(operations, this.tools.archive());
     this.histories = new HistoryArchiving(parts, this.tools.archive());
+    this.abandoned = new AbandonedTimeline(parts, this.tools.archive());
     this.checkpoint = new ServerCheckpoint(parts);
     this.slots = new SlotUpkeep(parts, inspection);
     this.logicalSlots = new LogicalSlotUpkeep(parts, inspection, this.tools.logicalSlots());
@@ -103,6 +106,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   public Server inspect() {
     Server seen = inspection.inspect();
     histories.follow(seen);
+    abandoned.follow(seen);
     return seen;
   }
 
@@ -243,6 +247,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     promotion.abandon();
     if (!parts.postmaster().isAlive()) {
       tools.beforeStandby(source);
+      abandoned.beforeStart(source);
     }
     serverStart.asReplica(source, limit);
   }
@@ -312,6 +317,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public void promote(int timeline) {
+    abandoned.release();
     promotion.promote(timeline);
   }
 

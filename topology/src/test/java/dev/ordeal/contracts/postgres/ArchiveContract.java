@@ -84,6 +84,32 @@ public interface ArchiveContract extends ServerFixture {
     });
   }
 
+  /** Recovery would select the newest timeline again, which begins where the rewind has ended. */
+  @Test
+  default void
+      a_rewound_standby_follows_the_primary_although_the_archive_has_its_abandoned_timeline() {
+    at(place -> {
+      Node one = primary(place);
+      Node two = place.two();
+      replica(place, two, one);
+      two.postgres().promote(2);
+      Cluster.writes(two, 1);
+      place.until(() -> place.isArchived(2));
+      Cluster.writes(one, 2);
+      two.postgres().stop(StopMode.FAST, LIMIT);
+      two.postgres().rewind(one.upstream());
+
+      for (int row = 3; row <= 4; row++) {
+        two.postgres().startAsReplica(Optional.of(one.upstream()), LIMIT);
+        Cluster.writes(one, row);
+        Cluster.catchesUp(place, two, one);
+        two.postgres().inspect();
+        assertThat(two.rows()).startsWith(2L, 3L).endsWith((long) row);
+        two.postgres().stop(StopMode.FAST, LIMIT);
+      }
+    });
+  }
+
   /**
    * With the history from the archive, it requests the new timeline although it is past the fork.
    */

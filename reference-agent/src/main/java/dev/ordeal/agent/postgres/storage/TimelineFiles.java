@@ -81,6 +81,11 @@ public record TimelineFiles(WalFolder folder) {
     return newest(ownTimeline, file -> !includes(file, ownTimeline, end));
   }
 
+  /** All history files with a higher number. */
+  public SortedMap<Integer, String> newerThan(int timeline) throws IOException {
+    return newest(timeline, _ -> true);
+  }
+
   /**
    * Removes the {@link #forked} files, and returns whether there was one. The leader sends the
    * history of its timeline again.
