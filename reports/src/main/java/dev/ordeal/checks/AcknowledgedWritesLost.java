@@ -94,18 +94,18 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
       var first = lost.getFirst();
       var last = lost.getLast();
       sentence =
-          "%d acknowledged writes are missing on %s, acknowledged %s by %s"
+          "%d acknowledged writes are missing on %s, acknowledged %s%s"
               .formatted(
                   lost.size(),
                   leader,
                   CheckText.from(first.atNs(), last.atNs()),
-                  String.join(
-                      " and ",
-                      lost.stream()
-                          .flatMap(o -> o.servedBy().stream())
-                          .distinct()
-                          .sorted()
-                          .toList()));
+                  lost.stream()
+                      .flatMap(o -> o.servedBy().stream())
+                      .distinct()
+                      .sorted()
+                      .reduce((one, next) -> one + " and " + next)
+                      .map(" by "::concat)
+                      .orElse(""));
       findings.seconds("first to last lost write", last.atNs() - first.atNs());
       Optional<FaultSpan> next =
           run.faults().stream().filter(f -> f.startNs() >= first.atNs()).findFirst();

@@ -29,6 +29,7 @@ final class LeaderHistory implements Consumer<Event> {
   private @Nullable NodeName latest;
   private @Nullable NodeName first;
   private int keyChanges;
+  private Optional<String> watched = Optional.empty();
 
   /**
    * A fault or an operation.
@@ -59,6 +60,11 @@ final class LeaderHistory implements Consumer<Event> {
   /** Remembers the current leader as the first one; called before any fault. */
   synchronized void rememberFirst() {
     first = latest;
+  }
+
+  /** Whether the evidence names this node as the present leader. */
+  synchronized boolean isRecorded(NodeName leader) {
+    return watched.equals(Optional.of(leader.value()));
   }
 
   /** How often the watch has reported the leader key. */
@@ -93,6 +99,7 @@ final class LeaderHistory implements Consumer<Event> {
     switch (event) {
       case Event.LeaderKeyChanged key -> {
         keyChanges++;
+        watched = key.leader();
         key.leader().map(NodeName::new).ifPresent(this::leaderSeen);
       }
       case Event.FaultMarked mark -> marked(mark);

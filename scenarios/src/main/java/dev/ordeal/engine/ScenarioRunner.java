@@ -37,6 +37,7 @@ final class ScenarioRunner {
   private static final Duration SENSORS_READY_LIMIT = Duration.ofSeconds(10);
   private static final Duration IDLE_LOGINS_LIMIT = Duration.ofMinutes(5);
   private static final Duration PRIMARY_AFTER_INTERRUPTION = Duration.ofSeconds(45);
+  private static final Duration LEADER_POLL_LIMIT = Duration.ofSeconds(5);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** On a cluster that is warm already, clients only have to connect. */
@@ -351,6 +352,11 @@ final class ScenarioRunner {
       if (abortReason.isEmpty()) {
         environment.inspect(new Inspection.ProxyCounters(), recorder);
         var leader = steps.resolver().awaitLeader();
+        // Checks take the rows of the recorded leader, and a sensor that polls reports a new one
+        // late.
+        leader.ifPresent(node ->
+            run.interruption()
+                .await(() -> run.leaders().isRecorded(node), POLL_INTERVAL, LEADER_POLL_LIMIT));
         if (!hasSettled && leader.isPresent() && RowCollector.isInRecovery(run, leader.get())) {
           run.note("could not read the final rows: " + leader.get() + " is still in recovery");
         } else {
