@@ -96,14 +96,14 @@ class CompositionTest {
   }
 
   /**
-   * The agent reads its security settings from its own configuration, not from a plan. The host db1
-   * is an example in hints.
+   * The agent reads its security settings from its own configuration, not from a plan. The hosts
+   * db1 to db3 are examples in hints.
    */
   @Test
   void the_scheme_of_urls_comes_from_the_plan() throws IOException {
     assertThat(
             sourcesWith(
-                Pattern.compile("\"[^\"\\n]*http://(?!www\\.w3\\.org|db1:8008)"),
+                Pattern.compile("\"[^\"\\n]*http://(?!www\\.w3\\.org|db\\d:)"),
                 file -> !file.startsWith("dev/ordeal/agent/")))
         .containsExactly("ConnectionSecurity");
   }

@@ -40,7 +40,7 @@ class OrdealTest {
       value = {
         "run --sede 3 x.yaml | ordeal run: there is no option `--sede`; did you mean `--seed`?",
         "verify --bogus x | ordeal verify: there is no option `--bogus`; use one of --key, --run,"
-            + " --page, --help, --version",
+            + " --page, --without-files, --help, --version",
         "up x.yaml y.yaml | ordeal up: unexpected argument `y.yaml`",
         "replay x | ordeal replay: Invalid value for SEED: 'x' is not a whole number",
         "run | ordeal run: Missing required parameter: 'FILE'",
