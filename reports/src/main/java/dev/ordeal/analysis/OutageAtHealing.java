@@ -43,12 +43,10 @@ public final class OutageAtHealing {
 
   private OutageAtHealing() {}
 
-  /** The reason why the time without writes is a lower limit; empty without such an outage. */
-  public static Optional<String> explain(Run run) {
-    return explain(run, _ -> true);
-  }
-
-  /** The same for the outages that {@code counts} accepts. */
+  /**
+   * The reason why the time without writes is a lower limit; empty without such an outage among
+   * those that {@code counts} accepts.
+   */
   @Internal
   public static Optional<String> explain(Run run, Predicate<Outage> counts) {
     return run.startOf(Phase.HEAL)
@@ -87,7 +85,7 @@ public final class OutageAtHealing {
         run.faults().stream()
             .filter(fault -> fault.appliedNs().filter(at -> at <= healNs).isPresent())
             .filter(fault -> fault.healedNs().filter(at -> at >= healNs).isPresent())
-            .filter(fault -> wasHealedAfterSteps(run, fault))
+            .filter(fault -> wasHealedAfterSteps(run, fault, healNs))
             .toList();
     List<String> undone =
         run.evidence()
@@ -136,12 +134,12 @@ public final class OutageAtHealing {
   }
 
   /** By the order of events: in simulation, the last step and the healing share an instant. */
-  private static boolean wasHealedAfterSteps(Run run, FaultSpan fault) {
+  private static boolean wasHealedAfterSteps(Run run, FaultSpan fault, long healNs) {
     return run.evidence().events().reversed().stream()
         .takeWhile(event ->
             !(event instanceof Event.PhaseStarted start
                 && start.phase() == Phase.HEAL
-                && start.atNs() == run.startOf(Phase.HEAL).orElseThrow()))
+                && start.atNs() == healNs))
         .anyMatch(event ->
             event instanceof Event.FaultMarked mark
                 && mark.id() == fault.id()

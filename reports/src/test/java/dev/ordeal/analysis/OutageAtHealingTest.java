@@ -27,7 +27,8 @@ class OutageAtHealingTest {
 
   private Optional<String> explanation(long samplesUntilMs, boolean streaming) {
     return OutageAtHealing.explain(
-        Run.of(run.server("node1", 11_000, samplesUntilMs, "REPLICA", 1, streaming).build()));
+        Run.of(run.server("node1", 11_000, samplesUntilMs, "REPLICA", 1, streaming).build()),
+        _ -> true);
   }
 
   @Test
@@ -95,6 +96,7 @@ class OutageAtHealingTest {
                     Optional.of(error)))
             .appends("node1", 10_200, 11_000, 100, 100)
             .ended(11_000);
-    assertThat(OutageAtHealing.explain(Run.of(resumed.build())).isPresent()).isEqualTo(counts);
+    assertThat(OutageAtHealing.explain(Run.of(resumed.build()), _ -> true).isPresent())
+        .isEqualTo(counts);
   }
 }

@@ -12,8 +12,6 @@ public final class FailureText {
   private FailureText() {}
 
   /** One line, with the reason that the operating system gave for an error of a file. */
-
-  /** One line, with the reason that the operating system gave for an error of a file. */
   public static String of(Throwable failure) {
     Optional<FullDisk> full = FullDisk.in(failure);
     if (full.isPresent()) {

@@ -2,6 +2,7 @@ package dev.ordeal.agent.postgres.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.agent.configuration.BootstrapSection;
 import dev.ordeal.agent.cycle.PortFailure;
@@ -56,12 +57,11 @@ class CallbacksTest {
             settings.bootstrap()));
   }
 
-  private List<String> called(int count) throws IOException, InterruptedException {
-    long end = System.nanoTime() + LIMIT.toNanos();
-    while (Files.readAllLines(folder.resolve("called")).size() < count && System.nanoTime() < end) {
-      Thread.sleep(10);
-    }
-    return Files.readAllLines(folder.resolve("called"));
+  private List<String> called(int count) {
+    return await("the callbacks")
+        .atMost(LIMIT)
+        .pollInterval(Duration.ofMillis(10))
+        .until(() -> Files.readAllLines(folder.resolve("called")), lines -> lines.size() >= count);
   }
 
   @Test

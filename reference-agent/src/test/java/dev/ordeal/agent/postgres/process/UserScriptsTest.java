@@ -3,6 +3,7 @@ package dev.ordeal.agent.postgres.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.StopMode;
@@ -69,13 +70,11 @@ final class UserScriptsTest {
 
   @Test
   @Timeout(30)
-  void a_command_that_is_killed_prevents_the_promotion() throws InterruptedException {
+  void a_command_that_is_killed_prevents_the_promotion() {
     UserScripts scripts = prePromote("sleep 60");
     assertThat(scripts.kill()).isFalse();
     var promotion = CompletableFuture.runAsync(scripts::prePromote);
-    while (!scripts.isRunning()) {
-      Thread.sleep(5);
-    }
+    await("the command").atMost(Duration.ofSeconds(20)).until(scripts::isRunning);
     assertThat(scripts.kill()).isTrue();
     assertThatThrownBy(promotion::join).hasCauseInstanceOf(PortFailure.Refused.class);
   }
