@@ -252,11 +252,7 @@ final class ActionExecutor {
       case Action.Restart(boolean primary, var upstream) -> {
         Optional<Duration> timeout = pending.takeRestart();
         if (primary) {
-          // A lease that does not hold the leader key must not extend the guardian's deadline.
-          seen.lease()
-              .id()
-              .filter(id -> seen.store().leader().map(LeaderKey::lease).equals(Optional.of(id)))
-              .ifPresent(keeper::guardServer);
+          seen.leaseOfKey().ifPresent(keeper::guardServer);
         }
         yield begin(
             Job.Kind.RESTART,

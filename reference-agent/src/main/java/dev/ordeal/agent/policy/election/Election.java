@@ -11,7 +11,6 @@ import dev.ordeal.agent.policy.model.UnreadableKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Whether this node joins the leader race while the leader key is free. Pure.
@@ -26,7 +25,7 @@ public final class Election {
   /** Why this node is not a candidate; empty if it is one. */
   public static Optional<String> objection(Observation seen) {
     return preconditions(seen)
-        .or(() -> unreadableKey(seen))
+        .or(() -> missingKey(seen))
         .or(() -> formerLeader(seen))
         .or(() -> position(seen))
         .or(() -> Precedence.objection(seen))
@@ -38,7 +37,7 @@ public final class Election {
 
   /** Why this node cannot lead, whatever the state of the others. */
   public static Optional<String> ownObjection(Observation seen) {
-    return preconditions(seen).or(() -> unreadableKey(seen)).or(() -> position(seen));
+    return preconditions(seen).or(() -> missingKey(seen)).or(() -> position(seen));
   }
 
   /** The race after {@code seen}; empty unless only its WAL or a rival holds this node back. */
@@ -49,7 +48,7 @@ public final class Election {
             && seen.server().isReplica()
             && seen.fromPeers().failsafeLeader().isEmpty()
             && preconditions(seen)
-                .or(() -> unreadableKey(seen))
+                .or(() -> missingKey(seen))
                 .or(() -> formerLeader(seen))
                 .or(() -> TakeoverDelay.objection(seen))
                 .isEmpty();
@@ -106,9 +105,15 @@ public final class Election {
   }
 
   /** A limit that cannot be checked is not met, unless all members are there to be compared. */
+  private static Optional<String> missingKey(Observation seen) {
+    return seen.isForced(seen.me())
+        ? Optional.empty()
+        : unreadableKey(seen).or(() -> lostHistory(seen));
+  }
+
   private static Optional<String> unreadableKey(Observation seen) {
     return seen.store().unreadable().stream()
-        .filter(key -> isMissed(seen, key) && !seen.isForced(seen.me()) && !allMembersAnswer(seen))
+        .filter(key -> isMissed(seen, key) && !allMembersAnswer(seen))
         .findFirst()
         .map(key ->
             "not allowed to promote: /"
@@ -118,11 +123,35 @@ public final class Election {
 
   private static boolean allMembersAnswer(Observation seen) {
     return seen.record().leader().isPresent()
-        && Stream.concat(
-                seen.record().leaderName().stream(), seen.record().members().keySet().stream())
-            .allMatch(name ->
-                name.equals(seen.me())
-                    || seen.answer(name).filter(PeerAnswer::isReplica).isPresent());
+        && Witnesses.without(seen, PeerAnswer::isReplica).isEmpty();
+  }
+
+  /** If the key {@code sync} is lost too, the {@link Votes} ask for the same members. */
+  private static Optional<String> lostHistory(Observation seen) {
+    if (!seen.settings().failover().checkTimeline() || seen.isSyncLost() || !isHistoryLost(seen)) {
+      return Optional.empty();
+    }
+    return Optional.of(Witnesses.without(seen, answer -> answer.timeline().isPresent()))
+        .filter(missing -> !missing.isEmpty())
+        .map(missing ->
+            "not allowed to promote: /history in the DCS is missing or outdated, and "
+                + String.join(", ", missing)
+                + " may be on a later timeline; start them, or request a failover to a candidate");
+  }
+
+  /**
+   * The key is rightly absent until the first promotion has ended, but every leader writes {@code
+   * status}.
+   */
+  private static boolean isHistoryLost(Observation seen) {
+    int own = seen.server().wal().timeline().orElse(0);
+    boolean wasDeleted =
+        seen.store().timeline() <= 1
+            && (seen.store().status().optime().isEmpty()
+                || (own > 1 && own < seen.newestTimeline()));
+    return !seen.isStandbyCluster()
+        && seen.record().leader().isPresent()
+        && (wasDeleted || seen.isStoreOutdated());
   }
 
   private static boolean isMissed(Observation seen, UnreadableKey key) {

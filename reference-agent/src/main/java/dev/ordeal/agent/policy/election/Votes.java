@@ -1,7 +1,6 @@
 package dev.ordeal.agent.policy.election;
 
 import dev.ordeal.agent.policy.model.ClusterRecord;
-import dev.ordeal.agent.policy.model.Member;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.Server;
@@ -9,7 +8,6 @@ import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.names.Lsn;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -109,23 +107,8 @@ public final class Votes {
    */
   private static SortedSet<String> missingWitnesses(Observation seen, Voter candidate) {
     ClusterRecord record = seen.record();
-    SortedSet<String> lastLeaders = new TreeSet<>();
-    record.leaderName().ifPresent(lastLeaders::add);
-    record.sync().leader().filter(_ -> record.sync().isValid()).ifPresent(lastLeaders::add);
-    SortedSet<String> missing = new TreeSet<>(lastLeaders);
-    missing.addAll(record.members().keySet());
-    missing.addAll(record.sync().standbys());
-    seen.store().members().values().stream()
-        .filter(member -> !member.apiUrl().isEmpty())
-        .forEach(member -> missing.add(member.name()));
-    seen.store().members().values().stream()
-        .filter(member -> member.written().containsKey(Member.WITHOUT_DATA))
-        .map(Member::name)
-        .filter(name ->
-            seen.answer(name)
-                .filter(answer -> answer.reachable() && answer.position().isEmpty())
-                .isPresent())
-        .forEach(missing::remove);
+    SortedSet<String> lastLeaders = Witnesses.lastLeaders(seen);
+    SortedSet<String> missing = Witnesses.all(seen);
     if (!lastLeaders.isEmpty() && missing.containsAll(lastLeaders)) {
       Stream.concat(
               Stream.of(seen.me()),

@@ -173,6 +173,17 @@ public record Observation(
   }
 
   /**
+   * This node's lease, if it holds the leader key; no other may extend the guardian's deadline. An
+   * agent started beside a running primary leads by its predecessor's lease until it has moved the
+   * key.
+   */
+  public Optional<LeaseId> leaseOfKey() {
+    return lease()
+        .id()
+        .filter(id -> store().leader().map(LeaderKey::lease).equals(Optional.of(id)));
+  }
+
+  /**
    * Whether the members that need slots are known: from the store or, in failsafe mode, without it.
    */
   public boolean knowsSlots() {

@@ -43,6 +43,6 @@ final class LeaderFenced extends Rule {
             && !leader.get().lease().equals(mark.lease())
             && !leader.get().written().containsKey("pause");
     return !seen.settings().paused()
-        && (seen.isNamedLeader() ? ServerGuarded.leaseOfKey(seen).isPresent() : wasReplaced);
+        && (seen.isNamedLeader() ? seen.leads() && seen.leaseOfKey().isPresent() : wasReplaced);
   }
 }

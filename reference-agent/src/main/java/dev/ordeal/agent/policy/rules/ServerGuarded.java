@@ -43,24 +43,12 @@ final class ServerGuarded extends Rule {
               new Action.ForbidPromotion())
           : decide("the server needs no guardian", new Action.ReleaseServer());
     }
-    Optional<LeaseId> lease = leaseOfKey(seen);
+    Optional<LeaseId> lease = seen.leaseOfKey().filter(_ -> seen.leads());
     if (lease.isPresent()) {
       return decide("the server may write", new Action.GuardServer(lease.get()));
     }
     return seen.otherLeader()
         .flatMap(_ -> decide("another node is the leader", new Action.StopFeedingWatchdog()));
-  }
-
-  /**
-   * The lease by which this node leads. An agent started beside a running primary leads by its
-   * predecessor's lease until it has moved the key; the guardian's deadline follows that one until
-   * then.
-   */
-  static Optional<LeaseId> leaseOfKey(Observation seen) {
-    return seen.store()
-        .leader()
-        .map(LeaderKey::lease)
-        .filter(lease -> seen.leads() && seen.lease().id().equals(Optional.of(lease)));
   }
 
   /** The guardian stays as it is until the store warns the other members. */

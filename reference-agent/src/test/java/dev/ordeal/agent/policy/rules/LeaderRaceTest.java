@@ -8,6 +8,7 @@ import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.Settings;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.AgentMemory;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
@@ -326,5 +327,21 @@ class LeaderRaceTest {
     Seen checked = requested.settings(Settings.checkingTimelines());
     decides(checked, "leader-race");
     assertThat(checked.decision().reason()).contains("My timeline is behind");
+  }
+
+  @Test
+  void with_check_timeline_all_members_must_answer_once_the_history_is_lost() {
+    Seen seen = Seen.replica().settings(Settings.checkingTimelines());
+    seen.record(ClusterRecord.after(seen.now())).noLeader().silent("node2");
+    seen.answers("node3", false, 1000);
+    assertThat(seen.decision().actions()).startsWith(new Action.TakeLeaderKey());
+
+    assertThat(seen.neverLed().decision().reason())
+        .contains("/history in the DCS is missing or outdated, and node2 may be on a later");
+    assertThat(seen.answersWithoutPosition("node2").decision().reason()).contains("node2 may be");
+    assertThat(seen.answersOn(2, "node2", 1000, Tags.NONE).decision().reason())
+        .contains("My timeline is behind");
+    assertThat(seen.answers("node2", false, 1000).decision().actions())
+        .contains(new Action.TakeLeaderKey());
   }
 }
