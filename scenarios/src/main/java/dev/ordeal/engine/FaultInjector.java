@@ -4,7 +4,6 @@ import dev.ordeal.engine.FaultMaker.Planned;
 import dev.ordeal.environment.fault.ConfigureAgent;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
-import dev.ordeal.environment.fault.ForeignReceiver;
 import dev.ordeal.environment.fault.SlowDisk;
 import dev.ordeal.environment.fault.UserFault;
 import dev.ordeal.environment.running.AppliedFault;
@@ -154,12 +153,12 @@ final class FaultInjector {
 
   /**
    * A slow disk shows only when a write has ended, which may take two fsync calls; an agent reloads
-   * in its next cycle; a new logical slot waits for the open transactions.
+   * in its next cycle.
    */
   private static Duration effectLimit(FaultInForce fault) {
     return switch (fault.applied().fault()) {
       case SlowDisk slow -> EFFECT_LIMIT.plus(slow.fsync().multipliedBy(2));
-      case ConfigureAgent _, ForeignReceiver _ -> RELOAD_LIMIT;
+      case ConfigureAgent _ -> RELOAD_LIMIT;
       default -> EFFECT_LIMIT;
     };
   }

@@ -15,6 +15,9 @@ import java.util.Optional;
 final class ForeignReceiving {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
+  /** A new logical slot waits for the open transactions. */
+  private static final Duration START_LIMIT = Duration.ofMinutes(1);
+
   /** Reconnects for as long as its folder exists. Complete segments are deleted. */
   private static final String SCRIPT =
       """
@@ -63,23 +66,27 @@ final class ForeignReceiving {
     String startedAt = node.startedAt();
     processes.run("mkdir", "/tmp/" + id).checkedOutput();
     node.execDetached("postgres", "bash", "-c", SCRIPT, id, id, fault.name(), fault.kind().name());
-    return new InjectedFault(
-        context.world(),
-        fault,
-        fault.kind() == ForeignReceiver.Kind.PHYSICAL ? "pg_receivewal" : "pg_recvlogical",
-        () ->
-            SuperuserSession.query(context, fault.node(), STREAMS.formatted(fault.name()))
-                .map(_ -> "it streams as " + fault.name()),
-        () -> {
-          context.repeatUntilDone(
-              LIMIT,
-              () -> {
-                if (!node.status().equals("exited")) {
-                  processes.run("rm", "-rf", "/tmp/" + id).checkedOutput();
-                }
-              });
-          return "the receiver ends";
-        },
-        () -> node.startedAt().equals(startedAt));
+    var receiver =
+        new InjectedFault(
+            context.world(),
+            fault,
+            fault.kind() == ForeignReceiver.Kind.PHYSICAL ? "pg_receivewal" : "pg_recvlogical",
+            () ->
+                SuperuserSession.query(context, fault.node(), STREAMS.formatted(fault.name()))
+                    .map(_ -> "it streams as " + fault.name()),
+            () -> {
+              context.repeatUntilDone(
+                  LIMIT,
+                  () -> {
+                    if (!node.status().equals("exited")) {
+                      processes.run("rm", "-rf", "/tmp/" + id).checkedOutput();
+                    }
+                  });
+              return "the receiver ends";
+            },
+            () -> node.startedAt().equals(startedAt));
+    // The next step must find it streaming. If it does not begin, the caller's check says so.
+    var _ = receiver.observeEffect(START_LIMIT);
+    return receiver;
   }
 }
