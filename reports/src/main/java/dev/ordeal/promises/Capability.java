@@ -20,6 +20,7 @@ public enum Capability {
   SIMULATION("the simulation", "use --world simulated"),
   COMPOSE_PROJECT("a Compose environment", "use `image`, or an environment with `compose`"),
   RUNNING_CLUSTER("a cluster that already runs"),
+  SPARE_CONNECTIONS("servers that have no other users"),
   INSTRUMENTED_MEMBERS("members with Ordeal's tools for clocks, disks and data"),
   MANAGED_SETTINGS("settings that Ordeal writes"),
   NO_LOCAL_OVERRIDE(

@@ -5,12 +5,15 @@ import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.Reach;
+import dev.ordeal.evidence.Sensor;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.Step;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,29 +37,42 @@ record Watching(RunContext run, Scenario scenario) {
   /** The operator may have left a node down, so only writes have to return, with one primary. */
   StepResult settle() {
     long sinceNs = run.nowNs();
-    String limit = DurationText.of(scenario.settle());
     try (var _ = Waiting.begin(run.world(), "a write to succeed, and a single primary")) {
-      if (run.interruption()
-          .await(
-              () -> run.acknowledgements().anySince(sinceNs) && primaries().size() < 2,
-              Duration.ofMillis(50),
-              scenario.settle())) {
-        return StepResult.met();
-      }
+      return run.interruption()
+              .await(() -> state(sinceNs).isMet(), Duration.ofMillis(50), scenario.settle())
+          ? StepResult.met()
+          : state(sinceNs);
     }
-    return new StepResult.Missed(
-        run.acknowledgements().anySince(sinceNs)
-            ? "%s were still primaries after %s".formatted(String.join(" and ", primaries()), limit)
-            : "no write succeeded within " + limit);
   }
 
-  private List<String> primaries() {
+  /** A server that does not tell its role is down only if it refuses connections. */
+  private StepResult state(long sinceNs) {
+    String limit = DurationText.of(scenario.settle());
+    if (!run.acknowledgements().anySince(sinceNs)) {
+      return new StepResult.Missed("no write succeeded within " + limit);
+    }
     Probes probes = run.environment().probes();
-    return scenario.plan().nodes().stream()
-        .filter(node ->
-            probes.server(node, Duration.ofSeconds(1)).role().equals(Optional.of(Role.PRIMARY)))
-        .map(NodeName::value)
-        .toList();
+    List<String> primaries = new ArrayList<>();
+    List<String> unknown = new ArrayList<>();
+    for (NodeName node : scenario.plan().nodes()) {
+      if (probes.canSee(Sensor.SERVER, node)) {
+        Probes.ServerView server = probes.server(node, Duration.ofSeconds(1));
+        if (server.role().equals(Optional.of(Role.PRIMARY))) {
+          primaries.add(node.value());
+        } else if (server.role().isEmpty() && server.reach() != Reach.REFUSED) {
+          unknown.add(node.value());
+        }
+      }
+    }
+    if (primaries.size() > 1) {
+      return new StepResult.Missed(
+          "%s were still primaries after %s".formatted(String.join(" and ", primaries), limit));
+    }
+    return unknown.isEmpty()
+        ? StepResult.met()
+        : new StepResult.Unknown(
+            "the role of %s was still unknown after %s"
+                .formatted(String.join(" and ", unknown), limit));
   }
 
   /**

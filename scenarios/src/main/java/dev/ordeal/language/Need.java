@@ -43,6 +43,7 @@ public record Need(Position place, String word, Capability capability, String no
         .ifPresent(load -> {
           add(needs, load, ScenarioForm.BACKGROUND, Capability.DATA);
           add(needs, load, ScenarioForm.READS, Capability.READ_PORT);
+          add(needs, load, ScenarioForm.LONG_SESSIONS, Capability.SPARE_CONNECTIONS);
           add(needs, load, ScenarioForm.IDLE_CLIENTS, Capability.REAL_PROGRAMS);
           add(needs, load, ScenarioForm.APPLICATION, Capability.REAL_PROGRAMS);
           load.get(ScenarioForm.APPLICATION)

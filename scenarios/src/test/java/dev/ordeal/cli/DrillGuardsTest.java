@@ -129,6 +129,19 @@ class DrillGuardsTest {
     refused(message, "run", scenario(step), "--environment=" + environment, "--confirm=shop");
   }
 
+  @ParameterizedTest
+  @CsvSource({"long-sessions", "idle-clients"})
+  void clients_beyond_the_budget_of_connections_are_refused(String key) throws IOException {
+    Path file = Path.of(scenario("stop: leader"));
+    Files.writeString(file, Files.readString(file).replace("50/s", "50/s, " + key + ": 20"));
+    refused(
+        "`" + key + "` is refused on a cluster that already runs",
+        "run",
+        file.toString(),
+        "--environment=" + environment,
+        "--confirm=shop");
+  }
+
   @Test
   void a_password_in_the_file_is_refused_and_not_repeated() throws IOException {
     Files.writeString(environment, Files.readString(environment).replace("app@", "app:made-up@"));

@@ -59,7 +59,7 @@ public enum EnvironmentKind {
     return switch (capability) {
       case SERVERS, STORAGE, WRITE_ROUTE, READ_ROUTE, READ_SHARES -> all;
       case PROCESS_CONTROL, NETWORK_CONTROL -> all;
-      case DISK_SPACE -> each;
+      case DISK_SPACE, SPARE_CONNECTIONS -> each;
       case RUNNING_CLUSTER -> by(EXISTING);
       case INSTRUMENTED_MEMBERS, MANAGED_SETTINGS -> own;
       case KNOWN_NAMES, KNOWN_CONNECTIONS, FULL_ACCESS -> own;
