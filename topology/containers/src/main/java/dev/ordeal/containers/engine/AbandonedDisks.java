@@ -8,6 +8,8 @@ import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.VolumeOptions;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.live.machine.ExecAnswer;
+import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.time.Duration;
@@ -22,6 +24,9 @@ record AbandonedDisks(ContainerEngine engine, World world) {
 
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
+  /** The exit status of {@code fsfreeze} is the same for every error. */
+  private static final String NOT_FROZEN = "unfreeze failed: Invalid argument";
+
   /** Those of all environments. */
   void thawAll() {
     Moment deadline = world.monotonic().plus(REMOVAL);
@@ -30,13 +35,13 @@ record AbandonedDisks(ContainerEngine engine, World world) {
       world.sleep(Duration.ofMillis(500));
       volumes.retainAll(find(_ -> true));
     }
-    volumes.forEach(this::thaw);
+    Parallel.forEach(volumes, this::thaw);
   }
 
   /** Does nothing while the keeper works. */
   void thawThoseOf(String environment) {
     if (!hasKeeper(environment)) {
-      find(environment::equals).forEach(this::thaw);
+      Parallel.forEach(find(environment::equals), this::thaw);
     }
   }
 
@@ -82,8 +87,10 @@ record AbandonedDisks(ContainerEngine engine, World world) {
         .isEmpty();
   }
 
-  /** {@code fsfreeze} fails without any effect if the disk is not frozen. */
-  private void thaw(String volume) {
+  /**
+   * @throws EnvironmentFailed if the disk may still be frozen
+   */
+  void thaw(String volume) {
     Mount mount =
         new Mount()
             .withType(MountType.VOLUME)
@@ -106,7 +113,12 @@ record AbandonedDisks(ContainerEngine engine, World world) {
         .exec();
     try {
       engine.client().startContainerCmd(name).exec();
-      engine.exec(name, "root", LIMIT, "fsfreeze", "--unfreeze", "/disk");
+      ExecAnswer answer = engine.exec(name, "root", LIMIT, "fsfreeze", "--unfreeze", "/disk");
+      if (!answer.ok() && !answer.errors().contains(NOT_FROZEN)) {
+        throw new EnvironmentFailed(
+            "could not thaw the volume %s: %s; run `fsfreeze --unfreeze` on its mount point on the engine's host"
+                .formatted(volume, answer.describe()));
+      }
     } finally {
       engine.remove(name);
     }

@@ -5,10 +5,13 @@ import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.ExecCreateCmdResponse;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.command.InspectExecResponse;
+import com.github.dockerjava.api.model.Frame;
+import com.github.dockerjava.api.model.StreamType;
 import dev.ordeal.containers.addresses.Subnet;
 import dev.ordeal.names.NodeName;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
@@ -17,6 +20,7 @@ import org.testcontainers.utility.DockerImageName;
 public final class RecordedEngine {
   private final ContainerEngine engine;
   private volatile long exitCode;
+  private volatile String errors = "";
   private volatile String status = "running";
 
   /**
@@ -43,6 +47,16 @@ public final class RecordedEngine {
   /** Later commands exit with this code, without output. */
   public void exitWith(long code) {
     exitCode = code;
+  }
+
+  /** Later commands exit with this code and this error output. */
+  void exitWith(long code, String errors) {
+    exitCode = code;
+    this.errors = errors;
+  }
+
+  ContainerEngine engine() {
+    return engine;
   }
 
   /** All containers have exited from now on. */
@@ -74,7 +88,10 @@ public final class RecordedEngine {
         });
   }
 
-  private static ResultCallback<?> ended(ResultCallback<?> output) {
+  @SuppressWarnings("unchecked")
+  private ResultCallback<?> ended(ResultCallback<?> output) {
+    ((ResultCallback<Frame>) output)
+        .onNext(new Frame(StreamType.STDERR, errors.getBytes(StandardCharsets.UTF_8)));
     output.onComplete();
     return output;
   }
