@@ -55,7 +55,7 @@ public final class RecordedEngine {
     this.errors = errors;
   }
 
-  ContainerEngine engine() {
+  public ContainerEngine engine() {
     return engine;
   }
 

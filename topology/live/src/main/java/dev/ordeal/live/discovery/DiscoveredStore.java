@@ -267,7 +267,9 @@ final class DiscoveredStore {
     }
     return contacted.stream()
         .filter(name -> !taken.contains(name))
-        .map("the agents connect to `%s`, which stays reachable when a node is cut off"::formatted)
+        .map(
+            "the agents connect to `%s`, which only a cut from `everything-else` affects"
+                ::formatted)
         .toList();
   }
 }

@@ -125,7 +125,7 @@ class DiscoveredStoreTest {
   }
 
   @Test
-  void a_monitor_that_cuts_do_not_affect_gets_a_note() {
+  void a_monitor_that_faults_cannot_name_gets_a_note() {
     ObservedProject result =
         new Project()
             .with(
@@ -136,7 +136,7 @@ class DiscoveredStoreTest {
 
     assertThat(result.notes())
         .containsExactly(
-            "the agents connect to `monitor`, which stays reachable when a node is cut off");
+            "the agents connect to `monitor`, which only a cut from `everything-else` affects");
   }
 
   @Test

@@ -19,16 +19,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Enough of PostgreSQL's protocol on loopback for the driver and the workload's statements. */
-final class MockServer implements AutoCloseable {
+public final class MockServer implements AutoCloseable {
   private static final int TEXT_TYPE = 25;
 
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final List<Socket> connections = new CopyOnWriteArrayList<>();
 
   /** The startup parameters of each login. */
-  final List<Map<String, String>> logins = new CopyOnWriteArrayList<>();
+  public final List<Map<String, String>> logins = new CopyOnWriteArrayList<>();
 
   final List<Parsed> statements = new CopyOnWriteArrayList<>();
+
+  /** A function that the user may not call. */
+  public volatile @Nullable String revoked;
 
   volatile boolean primary;
   volatile boolean silent;
@@ -40,11 +43,11 @@ final class MockServer implements AutoCloseable {
   /** A statement; {@code name} is empty unless it is prepared for the session. */
   record Parsed(String name, String text) {}
 
-  MockServer() throws IOException {
+  public MockServer() throws IOException {
     Thread.ofVirtual().start(this::accept);
   }
 
-  Endpoint endpoint() {
+  public Endpoint endpoint() {
     return new Endpoint(listener.getInetAddress().getHostAddress(), listener.getLocalPort());
   }
 
@@ -80,7 +83,13 @@ final class MockServer implements AutoCloseable {
           }
           case 'B' -> send(out, '2', "");
           case 'D' -> describe(out, row(text));
-          case 'E' -> answer(out, row(text));
+          case 'E' -> {
+            if (revoked != null && text.contains(revoked)) {
+              send(out, 'E', "SERROR\0C42501\0Mpermission denied\0\0");
+            } else {
+              answer(out, row(text));
+            }
+          }
           case 'Q' -> {
             describe(out, row(words[0]));
             answer(out, row(words[0]));
