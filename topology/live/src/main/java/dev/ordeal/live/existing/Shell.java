@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -17,9 +19,13 @@ final class Shell implements AutoCloseable {
   private static final String DONE = "ordeal: done";
 
   private final Process process;
-  private final Semaphore ends = new Semaphore(0);
+  private final BlockingQueue<End> ends = new LinkedBlockingQueue<>();
   private volatile String lastLine = "";
-  private volatile boolean isOutputClosed;
+
+  private enum End {
+    OF_SCRIPT,
+    OF_SHELL
+  }
 
   /** A script failed. Its output may have secrets, so it is not part of the message. */
   static final class Failed extends IOException {
@@ -39,7 +45,13 @@ final class Shell implements AutoCloseable {
 
   Shell(ProcessBuilder builder) throws IOException {
     process = builder.redirectErrorStream(true).start();
-    Thread.ofPlatform().daemon().start(this::read);
+    var reading = CompletableFuture.runAsync(this::read, Thread.ofPlatform().daemon()::start);
+    // The last lines follow the exit, and a background process may keep the output open.
+    var _ =
+        process
+            .onExit()
+            .thenCompose(_ -> reading.completeOnTimeout(null, 500, TimeUnit.MILLISECONDS))
+            .whenComplete((_, _) -> ends.add(End.OF_SHELL));
   }
 
   private void read() {
@@ -49,7 +61,7 @@ final class Shell implements AutoCloseable {
           .filter(line -> !line.isBlank())
           .forEach(line -> {
             if (line.equals(DONE)) {
-              ends.release();
+              ends.add(End.OF_SCRIPT);
             } else {
               lastLine = line;
             }
@@ -57,7 +69,6 @@ final class Shell implements AutoCloseable {
     } catch (IOException | UncheckedIOException killed) {
       // The lines so far have been read.
     }
-    isOutputClosed = true;
   }
 
   /** Runs {@code script} in a subshell, which begins only when all of it has arrived. */
@@ -73,20 +84,15 @@ final class Shell implements AutoCloseable {
             // Its exit status tells why.
           }
         });
-    long deadlineNs = System.nanoTime() + limit.toNanos();
     try {
-      while (!ends.tryAcquire(10, TimeUnit.MILLISECONDS)) {
-        // The last lines follow the exit, and a background process may keep the output open.
-        if (!process.isAlive()) {
-          if (ends.tryAcquire(isOutputClosed ? 0 : 500, TimeUnit.MILLISECONDS)) {
-            return;
-          }
-          int status = process.exitValue();
-          throw failed("its command ended with status " + status, status > LAST_OWN_STATUS);
-        }
-        if (System.nanoTime() - deadlineNs > 0) {
-          throw failed("its command did not end within " + DurationText.of(limit), true);
-        }
+      End end = ends.poll(limit.toNanos(), TimeUnit.NANOSECONDS);
+      if (end == null) {
+        throw failed("its command did not end within " + DurationText.of(limit), true);
+      }
+      if (end == End.OF_SHELL) {
+        ends.add(end);
+        int status = process.exitValue();
+        throw failed("its command ended with status " + status, status > LAST_OWN_STATUS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

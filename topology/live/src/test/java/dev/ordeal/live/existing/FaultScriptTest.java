@@ -79,6 +79,20 @@ class FaultScriptTest {
     assertThat(folder.resolve("calls")).doesNotExist();
   }
 
+  @Test
+  void a_shell_fails_at_its_exit_or_at_the_limit() throws IOException {
+    try (var shell = new Shell(new ProcessBuilder("sh", "-s"))) {
+      assertThatThrownBy(() -> shell.run("sleep 60", Duration.ofMillis(100)))
+          .hasMessageContaining("did not end within");
+    }
+    try (var shell = new Shell(new ProcessBuilder("sh", "-s"))) {
+      for (String script : List.of("sleep 5 & exit 3", "true")) {
+        assertThatThrownBy(() -> shell.run(script, Duration.ofMinutes(1)))
+            .hasMessage("its command ended with status 3");
+      }
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
