@@ -9,6 +9,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,6 +102,58 @@ class LauncherTest {
     assertThat(launched("list", Map.of())).isEqualTo(BESIDE + ": list");
     writeProgram("commands/docker", "exit 1");
     assertThat(launched("list", Map.of())).contains("could not find JDK 25");
+  }
+
+  /** A clone without jars, on a machine without Maven. The engine has a built image. */
+  private Map<String, String> cloneWithoutMaven(String runtime) throws IOException {
+    Path real = Path.of(System.getProperty("ordeal.home"));
+    Files.createDirectories(home.resolve("topology/model"));
+    Files.createFile(home.resolve("pom.xml"));
+    Files.createFile(home.resolve("docker/pom.xml"));
+    Files.createFile(home.resolve("topology/model/pom.xml"));
+    for (String module : List.of("reference-agent", "reports", "topology/model", "scenarios")) {
+      Files.createDirectories(home.resolve(module + "/src/main"));
+    }
+    writeProgram("docker/take-turns", "exit 0");
+    writeProgram("docker/ordeal/build-image", "echo building >&2");
+    writeProgram("docker/ordeal/unpack", Files.readString(real.resolve("docker/ordeal/unpack")));
+    writeProgram("image/java/bin/java", runtime);
+    Files.createDirectories(home.resolve("image/scenarios/target/lib"));
+    writeProgram("commands/docker", "[ $1 != cp ] || cp -R %s/image \"$3\"".formatted(home));
+    Path commands = Files.createDirectory(home.resolve("system"));
+    try (var programs = Files.list(Path.of("/usr/bin"))) {
+      for (Path program : programs.filter(each -> !each.endsWith("mvn")).toList()) {
+        Files.createSymbolicLink(commands.resolve(program.getFileName()), program);
+      }
+    }
+    return Map.of("PATH", home + "/commands:" + commands);
+  }
+
+  @Test
+  void without_a_jdk_an_observation_is_built_by_the_engine_once_and_runs_here() throws Exception {
+    var variables = cloneWithoutMaven("echo \"runtime of the image: $*\"");
+    writeProgram("docker/find-jdk", "exit 1");
+    assertThat(launched("observe host=db", variables))
+        .startsWith("building\nruntime of the image")
+        .contains(home + "/target/unpacked/scenarios/target/lib/*")
+        .endsWith("observe host=db");
+    writeProgram("commands/docker", "exit 1");
+    assertThat(launched("undo host=db", variables)).startsWith("runtime of the image");
+
+    Files.setLastModifiedTime(home.resolve("pom.xml"), FileTime.from(Instant.now().plusSeconds(9)));
+    assertThat(launched("observe host=db", variables))
+        .hasLineCount(1)
+        .contains("install JDK 25 and Maven, start a container engine");
+  }
+
+  @Test
+  void a_runtime_that_does_not_run_here_is_replaced_by_the_jdk() throws Exception {
+    var variables = cloneWithoutMaven("exit 126");
+    assertThat(launched("observe host=db", variables)).isEqualTo("building\n" + HERE);
+    writeProgram("docker/find-jdk", "exit 1");
+    assertThat(launched("observe host=db", variables))
+        .hasLineCount(1)
+        .contains("does not run on this system; install JDK 25");
   }
 
   @Test
