@@ -2,6 +2,8 @@ package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.names.Internal;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -19,6 +21,8 @@ public final class CoverageNotes {
 
   /** The entry among the versions of a run that describes its {@code data}. */
   public static final String DATA = "data";
+
+  private static final String UNMASKED = "a secret could not be masked, and remains in ";
 
   private CoverageNotes() {}
 
@@ -50,6 +54,17 @@ public final class CoverageNotes {
    */
   public static String notObservable(SafetyFact fact, String reason) {
     return fact.title() + " cannot be observed: " + reason;
+  }
+
+  /** A known secret that remains in these parts of the run. */
+  @Internal
+  public static String unmaskedSecret(Collection<String> places) {
+    return UNMASKED + String.join(", ", places) + "; review the run before publishing it";
+  }
+
+  @Internal
+  public static boolean isUnmaskedSecret(Event.Note note) {
+    return note.words().startsWith(UNMASKED);
   }
 
   /** The evidence with notes that the run itself did not record. */

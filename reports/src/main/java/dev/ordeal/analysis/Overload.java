@@ -1,11 +1,13 @@
 package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A shortage of CPU time on the machine that ran the containers. The times of such a run say little
@@ -16,20 +18,59 @@ import java.util.Optional;
  * no lock or disk, and bypasses the links. The fastest answer is subtracted, so that the distance
  * to the engine does not count.
  *
- * @param delayNs one answer in ten was at least this much slower than the fastest
+ * <p>On a virtual machine, it also shows as steal time.
+ *
+ * @param delayNs one answer in ten was at least this much slower than the fastest; 0 if that was
+ *     insignificant
+ * @param stolenNs how long the hypervisor held up a running process; empty if that was
+ *     insignificant
  */
-public record Overload(long delayNs) {
+public record Overload(long delayNs, Optional<Long> stolenNs) {
+  private static final Function<Evidence, Optional<Overload>> ANALYSIS = Overload::analyze;
+
+  /** Within one reading of the counters, which is a second. */
+  private static final Duration LEAST_STOLEN = Duration.ofMillis(100);
+
   private static final Duration LEAST_DELAY = Duration.ofMillis(25);
   private static final int LEAST_SAMPLES = 50;
 
   /** About as many processes have to run one after another in a recovery. */
   private static final int WAITS_IN_A_RECOVERY = 20;
 
-  /** Empty if the run shows none. Servers count from the warm-up until their first fault. */
+  /** Empty if the run shows none. */
   public static Optional<Overload> of(Run run) {
-    if (run.evidence().run().world().equals("simulated")) {
+    return run.evidence().once(ANALYSIS);
+  }
+
+  private static Optional<Overload> analyze(Evidence evidence) {
+    if (evidence.run().world().equals("simulated")) {
       return Optional.empty();
     }
+    Run run = Run.of(evidence);
+    return Optional.of(new Overload(delayNs(run), Optional.of(stolenNs(run)).filter(ns -> ns > 0)))
+        .filter(found -> found.delayNs > 0 || found.stolenNs.isPresent());
+  }
+
+  /** From the first step until the environment has settled. */
+  private static long stolenNs(Run run) {
+    long from = run.startOf(Phase.FAULTS).orElse(Long.MAX_VALUE);
+    long to = run.settledNs();
+    return run.evidence()
+        .of(Event.CpuStolen.class)
+        .filter(each -> each.toNs() > from && each.fromNs() < to)
+        .mapToLong(Overload::heldUpNs)
+        .filter(ns -> ns >= LEAST_STOLEN.toNanos())
+        .sum();
+  }
+
+  /** Idle CPUs lose nothing, so the share is that of the time in which CPUs had work. */
+  private static long heldUpNs(Event.CpuStolen period) {
+    double share = (double) period.stolenNs() / (period.stolenNs() + period.busyNs());
+    return Math.min(period.stolenNs(), Math.round(share * (period.toNs() - period.fromNs())));
+  }
+
+  /** Servers count from the warm-up until their first fault. */
+  private static long delayNs(Run run) {
     long from = run.startOf(Phase.WARM_UP).orElse(Long.MAX_VALUE);
     long[] times =
         run.evidence()
@@ -39,11 +80,8 @@ public record Overload(long delayNs) {
             .mapToLong(sample -> sample.atNs() - sample.sentNs())
             .sorted()
             .toArray();
-    if (times.length < LEAST_SAMPLES) {
-      return Optional.empty();
-    }
-    return Optional.of(new Overload(times[times.length * 9 / 10] - times[0]))
-        .filter(overload -> overload.delayNs >= LEAST_DELAY.toNanos());
+    long delayNs = times.length < LEAST_SAMPLES ? 0 : times[times.length * 9 / 10] - times[0];
+    return delayNs < LEAST_DELAY.toNanos() ? 0 : delayNs;
   }
 
   private static boolean wasAffected(Run run, Event.ServerSample sample) {
@@ -53,14 +91,24 @@ public record Overload(long delayNs) {
 
   /** Whether the time may be within its bound on an idle machine. Twice the bound never is. */
   public boolean mayExplain(long measuredNs, Duration bound) {
-    return measuredNs - bound.toNanos() <= Math.min(bound.toNanos(), WAITS_IN_A_RECOVERY * delayNs);
+    return measuredNs - bound.toNanos()
+        <= Math.min(bound.toNanos(), WAITS_IN_A_RECOVERY * delayNs + stolenNs.orElse(0L));
   }
 
   /** What was seen and what follows from it, in one line. */
   public String explanation() {
-    return ("One in ten of the simplest queries to a server"
-            + " without a fault waited %s or more. Times are longer than with enough CPUs, and"
-            + " that alone can break promises. Repeat the run with more CPUs or less other work.")
-        .formatted(DurationText.of(Duration.ofMillis(delayNs / 1_000_000)));
+    String delay =
+        "One in ten of the simplest queries to a server without a fault waited %s or more. "
+            .formatted(text(delayNs));
+    return (delayNs > 0 ? delay : "")
+        + stolenNs
+            .map(ns -> "The hypervisor withheld the CPUs for %s (steal time). ".formatted(text(ns)))
+            .orElse("")
+        + "Times are longer than with enough CPUs, and that alone can break promises. Repeat the"
+        + " run with more CPUs or less other work.";
+  }
+
+  private static String text(long nanos) {
+    return DurationText.of(Duration.ofMillis(nanos / 1_000_000));
   }
 }

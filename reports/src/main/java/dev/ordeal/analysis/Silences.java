@@ -20,6 +20,9 @@ public final class Silences {
   private final Map<SensorTarget, LongTable> samples = new HashMap<>();
   private final List<Event> watchEvents = new ArrayList<>();
 
+  /** The last report of a watch that then ran on, but missed the final leader. */
+  private final Optional<Long> stalledNs;
+
   Silences(Evidence evidence) {
     for (Event event : evidence.events()) {
       sensorTarget(event)
@@ -29,6 +32,14 @@ public final class Silences {
         watchEvents.add(event);
       }
     }
+    List<Event.LeaderKeyChanged> reports = evidence.list(Event.LeaderKeyChanged.class);
+    stalledNs =
+        evidence
+            .of(Event.LeaderUnreported.class)
+            .findFirst()
+            .filter(missed -> ofStoppedWatch(missed.atNs() - 1, missed.atNs()).isEmpty())
+            .filter(missed -> reports.isEmpty() || reports.getLast().atNs() <= missed.atNs())
+            .map(_ -> reports.isEmpty() ? 0L : reports.getLast().atNs());
   }
 
   private static Optional<SensorTarget> sensorTarget(Event event) {
@@ -81,6 +92,14 @@ public final class Silences {
    * watched.
    */
   public Optional<Span> ofTheWatch(long fromNs, long toNs) {
+    return ofStoppedWatch(fromNs, toNs)
+        .or(() ->
+            stalledNs
+                .filter(ns -> ns < toNs)
+                .map(ns -> new Span("leader key", Math.max(ns, fromNs), toNs)));
+  }
+
+  private Optional<Span> ofStoppedWatch(long fromNs, long toNs) {
     boolean watching = false;
     long notWatchedSince = fromNs;
     for (Event event : watchEvents) {

@@ -29,7 +29,7 @@ public final class OutageFigures {
     return of(verdicts, safety).getFirst();
   }
 
-  private static Figure figure(ObservedFact outage) {
+  static Figure figure(ObservedFact outage) {
     var figure = new Figure(LENGTH, outage.value().orElse(Double.NaN), "s");
     return outage.isLowerBound() ? figure.asLowerBound() : figure;
   }

@@ -31,6 +31,8 @@ public record RunSafety(
     List<String> forbidding,
     boolean hasObjective) {
 
+  private static final Found HELD_WITHOUT_HARM = new Found(Outcome.PASS, OptionalDouble.of(0));
+
   /** For a trial that could not run. */
   public static final RunSafety UNKNOWN = of(Safety.UNKNOWN, false, List.of(), false);
 
@@ -56,8 +58,15 @@ public record RunSafety(
 
   /** The facts of a trial that this release recorded. */
   public static RunSafety ofTrial(TrialRecord trial, List<String> promised) {
+    // A promise that held without a loss does not cover a loss that the trial had.
+    List<String> forbidding =
+        promised.stream()
+            .filter(name -> !HELD_WITHOUT_HARM.equals(trial.promises().get(name)))
+            .toList();
     return ofRecord(
-        trial, promised, trial.safety().flatMap(Safety::details).isPresent() || trial.storyHeld());
+        trial,
+        forbidding,
+        trial.safety().flatMap(Safety::details).isPresent() || trial.storyHeld());
   }
 
   /**
@@ -195,7 +204,7 @@ public record RunSafety(
 
   /** The findings of the runs together, in whose headlines a loss has its number. */
   public static List<SafetyFinding> headlines(List<RunSafety> runs) {
-    return SafetyFinding.ofRuns(runs).stream().map(each -> SafetyText.counted(each, runs)).toList();
+    return SafetyText.counted(SafetyFinding.ofRuns(runs), runs);
   }
 
   /** Whether {@code finding} is a loss or a split brain that no promise forbids. */

@@ -39,7 +39,7 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
   public static List<SafetyFinding> of(Certification certification, List<TrialRecord> trials) {
     return certification.hasCertainty()
         ? withNumbers(certification, trials)
-        : SafetyText.ofRuns(runs(certification, trials));
+        : SafetyText.ofRunsBeforeCertainty(runs(certification, trials));
   }
 
   /**
@@ -49,7 +49,7 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
   public static List<SafetyFinding> withNumbers(
       Certification certification, List<TrialRecord> trials) {
     List<RunSafety> runs = runs(certification, trials);
-    return SafetyText.ofRuns(runs).stream().map(each -> SafetyText.counted(each, runs)).toList();
+    return SafetyText.counted(SafetyText.ofRuns(runs), runs);
   }
 
   private static List<RunSafety> runs(Certification certification, List<TrialRecord> trials) {

@@ -3,6 +3,7 @@ package dev.ordeal.certificate;
 import dev.ordeal.analysis.Overload;
 import dev.ordeal.certificate.ObservedFact.State;
 import dev.ordeal.checks.Figure;
+import dev.ordeal.checks.FigureStatistics;
 import dev.ordeal.checks.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,9 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Puts safety facts into words. The texts of {@link #ofRuns} are part of signed pages, so those for
@@ -63,9 +63,19 @@ final class SafetyText {
   }
 
   static List<SafetyFinding> ofRuns(List<RunSafety> runs) {
+    return ofRuns(runs, SafetyText::range);
+  }
+
+  /** As on pages that were signed before version 4 of the certificate. */
+  static List<SafetyFinding> ofRunsBeforeCertainty(List<RunSafety> runs) {
+    return ofRuns(runs, SafetyText::rangeOfValues);
+  }
+
+  private static List<SafetyFinding> ofRuns(
+      List<RunSafety> runs, Function<List<ObservedFact>, List<String>> range) {
     List<SafetyFinding> all = new ArrayList<>();
     if (runs.stream().anyMatch(run -> run.outage().state() != State.NOT_RECORDED)) {
-      all.add(outages(runs.stream().map(RunSafety::outage).toList()));
+      all.add(outages(runs.stream().map(RunSafety::outage).toList(), range));
     }
     all.add(lostWrites(runs));
     double split = runs.stream().mapToDouble(RunSafety::splitSeconds).max().orElse(0);
@@ -160,20 +170,34 @@ final class SafetyText {
     return parts;
   }
 
-  private static SafetyFinding outages(List<ObservedFact> facts) {
-    List<ObservedFact> measured =
+  /** The least and the greatest time without writes; empty if none was measured. */
+  private static List<String> range(List<ObservedFact> facts) {
+    List<Figure> measured =
+        facts.stream().map(OutageFigures::figure).filter(Figure::hasValue).toList();
+    if (measured.isEmpty()) {
+      return List.of();
+    }
+    var all = new FigureStatistics(measured);
+    return List.of(all.min().text(), all.max().text());
+  }
+
+  private static List<String> rangeOfValues(List<ObservedFact> facts) {
+    List<String> measured =
         facts.stream()
             .filter(fact -> fact.value().isPresent())
             .sorted(Comparator.comparingDouble(fact -> fact.value().orElseThrow()))
+            .map(SafetyText::length)
             .toList();
+    return measured.isEmpty() ? measured : List.of(measured.getFirst(), measured.getLast());
+  }
+
+  private static SafetyFinding outages(
+      List<ObservedFact> facts, Function<List<ObservedFact>, List<String>> range) {
     List<String> parts = new ArrayList<>();
-    if (!measured.isEmpty()) {
-      parts.add(
-          Stream.of(measured.getFirst(), measured.getLast())
-              .map(SafetyText::length)
-              .distinct()
-              .collect(Collectors.joining(" to ")));
-    }
+    range.apply(facts).stream()
+        .distinct()
+        .reduce((min, max) -> min + " to " + max)
+        .ifPresent(parts::add);
     parts.addAll(gaps(facts));
     return new SafetyFinding(
         SafetyFinding.OUTAGE,
@@ -209,10 +233,14 @@ final class SafetyText {
             most > 0 ? LOSS : BRIEF_DAMAGE);
   }
 
-  static SafetyFinding counted(SafetyFinding finding, List<RunSafety> runs) {
-    return finding.brief().equals(LOSS)
-        ? new SafetyFinding(finding.name(), finding.outcome(), finding.text(), loss(runs))
-        : finding;
+  /** The findings of {@code runs}, in whose headlines a loss has its number. */
+  static List<SafetyFinding> counted(List<SafetyFinding> findings, List<RunSafety> runs) {
+    return findings.stream()
+        .map(each ->
+            each.brief().equals(LOSS)
+                ? new SafetyFinding(each.name(), each.outcome(), each.text(), loss(runs))
+                : each)
+        .toList();
   }
 
   private static String loss(List<RunSafety> runs) {

@@ -40,7 +40,11 @@ public final class TestedSetup {
   }
 
   private Stream<TestedFile> scenarios() {
-    return tested.files().stream().filter(file -> file.kind() == FileKind.SCENARIO);
+    return scenarios(tested.files());
+  }
+
+  private static Stream<TestedFile> scenarios(List<TestedFile> files) {
+    return files.stream().filter(file -> file.kind() == FileKind.SCENARIO);
   }
 
   private static String name(TestedFile scenario) {
@@ -105,7 +109,12 @@ public final class TestedSetup {
 
   /** The value at {@code path} in the file of a scenario, on one line. */
   public Optional<String> ofScenario(String scenario, String path) {
-    return scenarios()
+    return ofScenario(tested.files(), scenario, path);
+  }
+
+  /** The same for a scenario among {@code files}. */
+  public static Optional<String> ofScenario(List<TestedFile> files, String scenario, String path) {
+    return scenarios(files)
         .filter(file -> name(file).equals(scenario))
         .findFirst()
         .flatMap(file -> at(file, path))

@@ -85,7 +85,10 @@ final class TrialTable {
 
   /** The figure, and the outcome unless the promise held. */
   private static String cell(Found found, String unit) {
-    String figure = (found.isLowerBound() ? "at least " : "") + number(found.value(), unit);
+    String figure =
+        found.value().isEmpty()
+            ? number(found.value(), unit)
+            : found.figure(unit).text(value -> number(OptionalDouble.of(value), unit));
     return found.outcome() == Outcome.PASS
         ? Html.element("td", found.value().isPresent() ? figure : "held")
         : marked("td", found.outcome(), figure + " " + found.outcome().text());

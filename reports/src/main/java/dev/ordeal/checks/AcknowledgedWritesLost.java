@@ -47,6 +47,10 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
 
   @Override
   public Verdict judge(Run run) {
+    return judge(run, false);
+  }
+
+  Verdict judge(Run run, boolean onlySynchronous) {
     var findings = new Findings(this, run);
     List<Event.ClientOperation> appends =
         Views.filter(run.operations(), o -> o.kind() == OperationKind.APPEND);
@@ -75,18 +79,24 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
                 .formatted(writer, held.leader()));
       }
     }
-    judgeLost(run, acknowledged, held, findings);
+    var loss = CountedLoss.of(LostWrites.ofClients(run), run.evidence(), onlySynchronous);
+    loss.needModes(findings);
+    judgeLost(run, loss.counted(), acknowledged, held, findings);
     judgeOrder(held, findings);
     judgeFailedWrites(appends, held, findings);
     return findings.verdict(
-        "%d of %d acknowledged writes are missing on %s"
-            .formatted(LostWrites.ofClients(run).size(), acknowledged.size(), held.leader()));
+        loss.held(
+            "%d of %d acknowledged writes are missing on %s"
+                .formatted(loss.counted().size(), acknowledged.size(), held.leader())));
   }
 
   private void judgeLost(
-      Run run, List<Event.ClientOperation> acknowledged, HeldAtTheEnd held, Findings findings) {
+      Run run,
+      List<Event.ClientOperation> lost,
+      List<Event.ClientOperation> acknowledged,
+      HeldAtTheEnd held,
+      Findings findings) {
     String leader = held.leader();
-    List<Event.ClientOperation> lost = LostWrites.ofClients(run);
     boolean isCounted = !lost.isEmpty() || acknowledged.stream().allMatch(held::knows);
     findings.harm("writes lost", isCounted ? lost.size() : Double.NaN, "1");
     String sentence = "No acknowledged write is missing on " + leader;

@@ -56,6 +56,10 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
 
   @Override
   public Verdict judge(Run run) {
+    return judge(run, false);
+  }
+
+  Verdict judge(Run run, boolean onlySynchronous) {
     var findings = new Findings(this, run);
     List<Event.ApplicationCall> calls = run.evidence().list(Event.ApplicationCall.class);
     findings.needAtLeast(
@@ -77,10 +81,12 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
       return findings.verdict("");
     }
     Set<Long> twice = new HashSet<>(rows.get().twice());
+    var loss = CountedLoss.of(LostWrites.ofApplication(run), run.evidence(), onlySynchronous);
+    loss.needModes(findings);
     List<Event.ApplicationCall> found =
         (kind == Kind.DUPLICATED
                 ? calls.stream().filter(call -> twice.contains(call.number()))
-                : LostWrites.ofApplication(run).stream())
+                : loss.counted().stream())
             .sorted(Comparator.comparingLong(Event.ApplicationCall::number))
             .toList();
     findings.harm("application writes " + kind.word(), found.size(), "1");
@@ -96,7 +102,7 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
     } else if (found.size() < atLeast) {
       findings.violation(sentence + "; the scenario expects at least " + atLeast);
     }
-    return findings.verdict(sentence);
+    return findings.verdict(loss.held(sentence));
   }
 
   /**

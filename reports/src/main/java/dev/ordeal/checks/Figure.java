@@ -4,8 +4,10 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.ordeal.names.Internal;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
 
 /**
  * A number that a check found. {@code unit} is {@code s}, {@code ms}, {@code 1}, {@code %} or
@@ -84,10 +86,14 @@ public record Figure(String name, double value, String unit, @JsonIgnore Certain
 
   /** {@code 3.402 s}, {@code at least 17.3 s} or {@code unknown}; counts have no unit. */
   public String text() {
-    if (!hasValue()) {
-      return "unknown";
-    }
-    String number = String.format(Locale.ROOT, "%.3f", value).replaceFirst("\\.?0+$", "");
-    return (isLowerBound() ? "at least " : "") + number + (unit.equals("1") ? "" : " " + unit);
+    return text(number ->
+        String.format(Locale.ROOT, "%.3f", number).replaceFirst("\\.?0+$", "")
+            + (unit.equals("1") ? "" : " " + unit));
+  }
+
+  /** The same with another notation of the value and its unit. */
+  @Internal
+  public String text(DoubleFunction<String> notation) {
+    return hasValue() ? (isLowerBound() ? "at least " : "") + notation.apply(value) : "unknown";
   }
 }

@@ -6,16 +6,19 @@ import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.LeaderSource;
+import dev.ordeal.evidence.LongTable;
 import dev.ordeal.evidence.Reach;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.names.Role;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -25,21 +28,31 @@ import java.util.stream.Stream;
 final class PolledLeaders {
   private static final Set<String> HALTING = Set.of("power-off", "kill", "stop", "pause");
 
+  private static final Function<Evidence, PolledLeaders> ANALYSIS = PolledLeaders::new;
+
   private final Run run;
   private final LeaderSource source;
   private final List<Report> reports;
+  private final Map<String, List<Report>> leading;
+  private final Map<String, List<Report>> denying;
 
   /** Whether a node led at an instant. A process that refuses connections does not. */
   private record Report(String node, long atNs, boolean leads, Optional<Integer> timeline) {}
 
-  private PolledLeaders(Run run, LeaderSource source) {
-    this.run = run;
-    this.source = source;
-    this.reports =
-        run.evidence().events().stream()
-            .flatMap(event -> report(event, source).stream())
-            .sorted(Comparator.comparingLong(Report::atNs))
-            .toList();
+  private PolledLeaders(Evidence evidence) {
+    run = Run.of(evidence);
+    source = LeaderSource.of(evidence);
+    List<Optional<Report>> all = Views.map(evidence.events(), event -> report(event, source));
+    reports =
+        Views.sort(
+            Views.map(Views.filter(all, Optional::isPresent), Optional::orElseThrow), Report::atNs);
+    leading = Views.group(Views.filter(reports, Report::leads), Report::node);
+    denying = Views.group(Views.filter(reports, report -> !report.leads()), Report::node);
+  }
+
+  private static List<Report> between(
+      Map<String, List<Report>> byNode, String node, long fromNs, long toNs) {
+    return Views.between(byNode.getOrDefault(node, List.of()), Report::atNs, fromNs, toNs);
   }
 
   /**
@@ -51,7 +64,7 @@ final class PolledLeaders {
     if (source == LeaderSource.STORE) {
       return List.of();
     }
-    var polled = new PolledLeaders(run, source);
+    PolledLeaders polled = run.evidence().once(ANALYSIS);
     List<Span> claims = polled.claims();
     return run.evidence().run().nodes().stream()
         .flatMap(node ->
@@ -71,7 +84,7 @@ final class PolledLeaders {
     List<Handover> reported = run.leaders().handovers();
     return source == LeaderSource.STORE
         ? reported
-        : reported.stream().map(new PolledLeaders(run, source)::atPromotion).toList();
+        : reported.stream().map(run.evidence().once(ANALYSIS)::atPromotion).toList();
   }
 
   private Handover atPromotion(Handover reported) {
@@ -96,8 +109,7 @@ final class PolledLeaders {
 
   /** The timeline of the node's first claim from {@code ns} on. */
   private Optional<Integer> timelineFrom(String node, long ns) {
-    return reports.stream()
-        .filter(report -> report.node().equals(node) && report.leads() && report.atNs() >= ns)
+    return between(leading, node, ns, Long.MAX_VALUE).stream()
         .findFirst()
         .flatMap(Report::timeline);
   }
@@ -135,7 +147,8 @@ final class PolledLeaders {
    * through a short silence if the timeline stays, since each promotion begins a new one.
    */
   private List<Span> claims() {
-    List<Span> claims = new ArrayList<>();
+    List<String> nodes = List.copyOf(leading.keySet());
+    var claims = new LongTable(3);
     Map<String, Report> previous = new HashMap<>();
     int highest = 0;
     for (Report report : reports) {
@@ -143,10 +156,12 @@ final class PolledLeaders {
       if (report.leads() && report.timeline().orElse(highest) >= highest) {
         highest = report.timeline().orElse(highest);
         long since = before != null && continues(before, report) ? before.atNs() : report.atNs();
-        claims.add(new Span(report.node(), since, report.atNs()));
+        claims.add(nodes.indexOf(report.node()), since, report.atNs());
       }
     }
-    return claims;
+    return Views.of(
+        claims.size(),
+        i -> new Span(nodes.get((int) claims.get(i, 0)), claims.get(i, 1), claims.get(i, 2)));
   }
 
   private static boolean continues(Report before, Report claim) {
@@ -159,11 +174,13 @@ final class PolledLeaders {
   /** A claim that the polls did not report, not even late. */
   private Optional<Span> missedClaim(String node, List<Span> claims, long fromNs, long toNs) {
     List<Span> missed =
-        claims.stream()
-            .filter(claim -> claim.node().equals(node) && claim.overlaps(fromNs, toNs))
-            .filter(claim -> !run.leaders().held(node, claim.fromNs(), claim.toNs()))
-            .filter(claim -> !isNextLeader(node, claim.toNs()))
-            .toList();
+        Views.filter(
+            claims,
+            claim ->
+                claim.node().equals(node)
+                    && claim.overlaps(fromNs, toNs)
+                    && !run.leaders().held(node, claim.fromNs(), claim.toNs())
+                    && !isNextLeader(node, claim.toNs()));
     return missed.stream()
         .findFirst()
         .map(first -> new Span(node, first.fromNs(), missed.getLast().toNs()));
@@ -186,21 +203,20 @@ final class PolledLeaders {
         && timeline.equals(timelineFrom(node, toNs))) {
       return true;
     }
-    return reports.stream()
-        .filter(report -> report.node().equals(node))
-        .noneMatch(report -> !report.leads() && fromNs < report.atNs() && report.atNs() < toNs);
+    return between(denying, node, fromNs + 1, toNs - 1).isEmpty();
   }
 
   /** A period in which the node gave no report, could have led, and no other claimed to. */
   private Optional<Span> silence(String node, List<Span> claims, long fromNs, long toNs) {
-    List<Span> known = new ArrayList<>(claims);
-    reports.stream()
-        .filter(report -> report.node().equals(node))
-        .forEach(report -> known.add(new Span(node, report.atNs(), report.atNs())));
-    halted(node).forEach(known::add);
-    known.addAll(countedAsLeader(node));
-    known.add(new Span(node, toNs, toNs));
-    known.sort(Comparator.comparingLong(Span::fromNs));
+    List<Span> answers =
+        Views.map(
+            Views.filter(reports, report -> report.node().equals(node)),
+            report -> new Span(node, report.atNs(), report.atNs()));
+    List<Span> periods = new ArrayList<>(halted(node).toList());
+    periods.addAll(countedAsLeader(node));
+    periods.add(new Span(node, toNs, toNs));
+    List<Span> known =
+        Views.sort(Views.concat(Views.<Span>concat(claims, answers), periods), Span::fromNs);
     long until = fromNs;
     for (Span span : known) {
       if (span.fromNs() <= toNs && span.fromNs() - until > Findings.MAX_SILENCE_NS) {

@@ -4,12 +4,13 @@ import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.evidence.Views;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Holds if before the first fault each replica got an equal share of the connections through the
@@ -46,11 +47,13 @@ public record ReadsBalanced(double within) implements Check {
     var findings = new Findings(this, run);
     long until = run.firstFaultNs().orElse(run.settledNs());
     List<Event.ClientOperation> reads =
-        run.answered(Run.REPLICAS, OperationKind.READ_LATEST).stream()
-            .filter(read -> read.atNs() < until)
-            .toList();
-    Map<String, Optional<String>> connections = new LinkedHashMap<>();
-    reads.forEach(read -> connections.putIfAbsent(read.session(), read.servedBy()));
+        Views.filter(
+            run.answered(Run.REPLICAS, OperationKind.READ_LATEST), read -> read.atNs() < until);
+    Set<String> sessions = new HashSet<>();
+    List<Optional<String>> connections =
+        Views.map(
+            Views.filter(reads, read -> sessions.add(read.session())),
+            Event.ClientOperation::servedBy);
     findings.needAtLeast(
         LEAST_CONNECTIONS, connections.size(), "connections were served before the first fault");
     if (!EVEN_ALGORITHMS.contains(evidence.run().balance())) {
@@ -66,11 +69,11 @@ public record ReadsBalanced(double within) implements Check {
       findings.gap("Before the first fault there was no known leader with two replicas");
       return findings.verdict("");
     }
-    int unknown = Collections.frequency(connections.values(), Optional.empty());
+    int unknown = Collections.frequency(connections, Optional.empty());
     if (unknown > 0) {
       findings.gap("It is unknown which node served " + unknown + " of the connections");
     } else if (!reads.isEmpty() && run.silences().isWatched(reads.getFirst().sentNs(), until)) {
-      judgeShares(connections.values(), replicas, reads.getFirst().sentNs(), until, findings);
+      judgeShares(connections, replicas, reads.getFirst().sentNs(), until, findings);
     }
     return findings.verdict("Every replica got an equal share of the connections");
   }

@@ -6,11 +6,12 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Sensor;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.world.DurationText;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -65,7 +66,8 @@ public record ReadsDistributed(Algorithm algorithm) implements Check {
   @Override
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
-    List<Connection> all = connections(run);
+    List<Connection> byStart = Views.sort(connections(run), Connection::fromNs);
+    List<Connection> byEnd = Views.sort(byStart, Connection::toNs);
     Map<String, String> addresses = new HashMap<>();
     run.evidence()
         .of(Event.ClientAddress.class)
@@ -76,10 +78,10 @@ public record ReadsDistributed(Algorithm algorithm) implements Check {
     long lastNs = 0;
     for (ReplicaPeriod period : ReplicaPeriod.of(run)) {
       List<Connection> made =
-          all.stream()
-              .filter(each -> each.fromNs >= period.fromNs() && each.toNs <= period.toNs())
-              .toList();
-      List<Connection> served = made.stream().filter(each -> each.node.isPresent()).toList();
+          Views.filter(
+              Views.between(byStart, Connection::fromNs, period.fromNs(), period.toNs()),
+              each -> each.toNs <= period.toNs());
+      List<Connection> served = Views.filter(made, each -> each.node.isPresent());
       if (period.replicas().size() < 2 || served.isEmpty()) {
         continue;
       }
@@ -90,7 +92,7 @@ public record ReadsDistributed(Algorithm algorithm) implements Check {
           switch (algorithm) {
             case ROUND_ROBIN ->
                 judgeRotation(period, served, made.size() - served.size(), findings);
-            case LEAST_CONNECTIONS -> judgeSessions(period, served, all, findings);
+            case LEAST_CONNECTIONS -> judgeSessions(period, served, byStart, byEnd, findings);
             case SOURCE -> judgeAddresses(period, served, addresses, findings);
           };
     }
@@ -133,16 +135,15 @@ public record ReadsDistributed(Algorithm algorithm) implements Check {
 
   /** The first operation of a session includes its login. */
   private static List<Connection> connections(Run run) {
-    Map<String, Connection> bySession = new LinkedHashMap<>();
-    for (Event.ClientOperation read : run.operations()) {
-      if (read.path().equals(Run.REPLICAS)
-          && !read.error().equals(Optional.of(Event.ClientOperation.NOT_SENT))) {
-        bySession.putIfAbsent(
-            read.session(),
-            new Connection(read.session(), read.scheduledNs(), read.atNs(), read.servedBy()));
-      }
-    }
-    return List.copyOf(bySession.values());
+    Set<String> sessions = new HashSet<>();
+    return Views.map(
+        Views.filter(
+            run.operations(),
+            read ->
+                read.path().equals(Run.REPLICAS)
+                    && !read.error().equals(Optional.of(Event.ClientOperation.NOT_SENT))
+                    && sessions.add(read.session())),
+        read -> new Connection(read.session(), read.scheduledNs(), read.atNs(), read.servedBy()));
   }
 
   /** A connection that failed may have used a turn too. */
@@ -175,24 +176,27 @@ public record ReadsDistributed(Algorithm algorithm) implements Check {
    * @return how many connections had a replica to avoid
    */
   private static int judgeSessions(
-      ReplicaPeriod period, List<Connection> served, List<Connection> all, Findings findings) {
+      ReplicaPeriod period,
+      List<Connection> served,
+      List<Connection> byStart,
+      List<Connection> byEnd,
+      Findings findings) {
     int decisive = 0;
     for (Connection connection : served) {
-      var before = period.samples().floorEntry(connection.fromNs);
-      var after = period.samples().ceilingEntry(connection.toNs);
-      long uncertainty =
+      ReplicaPeriod.Sample before = period.upTo(connection.fromNs);
+      ReplicaPeriod.Sample after = period.from(connection.toNs);
+      int uncertainty =
           1
-              + all.stream()
-                  .filter(each -> each.toNs >= before.getKey() && each.fromNs <= after.getKey())
-                  .count();
+              + Views.countUpTo(byStart, Connection::fromNs, after.atNs())
+              - Views.countUpTo(byEnd, Connection::toNs, before.atNs() - 1);
       ToIntFunction<String> least =
           node ->
               Math.min(
-                  before.getValue().getOrDefault(node, 0), after.getValue().getOrDefault(node, 0));
+                  before.sessions().getOrDefault(node, 0), after.sessions().getOrDefault(node, 0));
       ToIntFunction<String> most =
           node ->
               Math.max(
-                  before.getValue().getOrDefault(node, 0), after.getValue().getOrDefault(node, 0));
+                  before.sessions().getOrDefault(node, 0), after.sessions().getOrDefault(node, 0));
       String emptiest = Collections.min(period.replicas(), Comparator.comparingInt(most));
       List<String> fuller =
           period.replicas().stream()

@@ -416,6 +416,26 @@ public sealed interface Event {
     }
   }
 
+  /**
+   * Whether replication is synchronous from now on; empty if that could not be read. Recorded only
+   * where steps change the mode and a loss is forbidden by default.
+   */
+  @Internal
+  record ReplicationChanged(long atNs, Optional<Boolean> synchronous) implements Event {}
+
+  /** {@code node} leads at the end of the run, but the watch did not report that in time. */
+  @Internal
+  record LeaderUnreported(long atNs, String node) implements Event {}
+
+  /**
+   * The hypervisor withheld CPU time from the machine between two instants.
+   *
+   * @param stolenNs summed over all CPUs, as is {@code busyNs}
+   */
+  @Internal
+  record CpuStolen(long atNs, long fromNs, long toNs, long stolenNs, long busyNs)
+      implements Event {}
+
   /** A remark for readers of the evidence. */
   record Note(long atNs, String words) implements Event {}
 

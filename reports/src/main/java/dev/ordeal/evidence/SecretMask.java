@@ -1,5 +1,6 @@
 package dev.ordeal.evidence;
 
+import dev.ordeal.names.Internal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -80,20 +81,31 @@ public final class SecretMask {
 
   private final List<Pattern> shortWords;
 
+  /** The secrets that are hidden only in the notations. */
+  private final List<Pattern> unmasked;
+
   /**
    * Hides {@code secrets} line by line: as they are, as in URLs, JSON and SQL, and in Base64 and
    * hexadecimal.
    */
   public SecretMask(Collection<String> secrets) {
-    List<String> lines =
+    List<String> all =
         secrets.stream()
             .flatMap(String::lines)
             .map(String::strip)
-            .filter(secret ->
-                secret.length() >= SHORTEST
-                    && !USUAL_NAMES.contains(secret)
-                    && !secret.startsWith("-----"))
+            .filter(secret -> !secret.isEmpty() && !secret.startsWith("-----"))
             .distinct()
+            .toList();
+    List<String> lines =
+        all.stream()
+            .filter(secret -> secret.length() >= SHORTEST && !USUAL_NAMES.contains(secret))
+            .toList();
+    // The last line of a key or of a structured file can be as short as a brace.
+    unmasked =
+        secrets.stream()
+            .map(String::strip)
+            .filter(secret -> all.contains(secret) && !lines.contains(secret))
+            .map(SecretMask::asWord)
             .toList();
     known =
         lines.stream()
@@ -105,9 +117,18 @@ public final class SecretMask {
     shortWords =
         lines.stream()
             .filter(secret -> secret.length() < SHORTEST_ANYWHERE)
-            .map(secret ->
-                Pattern.compile("(?<!\\w|\\d[.:-])" + Pattern.quote(secret) + "(?!\\w|[.:-]\\d)"))
+            .map(SecretMask::asWord)
             .toList();
+  }
+
+  private static Pattern asWord(String secret) {
+    return Pattern.compile("(?<!\\w|\\d[.:-])" + Pattern.quote(secret) + "(?!\\w|[.:-]\\d)");
+  }
+
+  /** Whether a masked text still has a secret, because that is too short or a usual name. */
+  @Internal
+  public boolean remainsIn(String masked) {
+    return unmasked.stream().anyMatch(secret -> secret.matcher(masked).find());
   }
 
   private static Stream<String> spellings(String secret) {

@@ -18,6 +18,18 @@ public class OverloadTest {
     return answers(inContainers(), 1, 81, Reach.ANSWERED);
   }
 
+  /** A run in containers whose machine loses {@code stolenMs} of a second in which it has work. */
+  public static EvidenceBuilder stolen(long fromMs, long stolenMs) {
+    return inContainers()
+        .add(
+            new Event.CpuStolen(
+                20_000 * MS,
+                fromMs * MS,
+                (fromMs + 1000) * MS,
+                stolenMs * MS,
+                (1000 - stolenMs) * MS));
+  }
+
   private static EvidenceBuilder inContainers() {
     return new EvidenceBuilder()
         .run(r ->
@@ -87,5 +99,13 @@ public class OverloadTest {
   @Test
   void a_simulation_has_no_overload() {
     assertThat(of(answers(new EvidenceBuilder(), 1, 81, Reach.ANSWERED))).isEmpty();
+  }
+
+  @Test
+  void steal_time_during_the_steps_is_an_overload() {
+    assertThat(of(stolen(6_000, 500).phase(5_000, Phase.FAULTS)).orElseThrow().explanation())
+        .contains("hypervisor withheld the CPUs for 500 ms");
+    assertThat(of(stolen(6_000, 50).phase(5_000, Phase.FAULTS))).isEmpty();
+    assertThat(of(stolen(3_000, 500).phase(5_000, Phase.FAULTS))).isEmpty();
   }
 }

@@ -162,4 +162,28 @@ class RunSafetyTest {
             .withViolationsOf(Safety.of(ApplicationRuns.losing().build()));
     assertThat(RunSafety.ofTrial(both, true, List.of()).lostWrites().value()).hasValue(81);
   }
+
+  @Test
+  void the_longest_outage_is_a_lower_bound_if_a_shorter_one_did_not_end() {
+    var unended =
+        new EvidenceBuilder()
+            .phase(5_000, Phase.FAULTS)
+            .appends("node1", 0, 6_000, 10, 1)
+            .failing(6_000, 9_000, 10, ClientOutcome.DEFINITE)
+            .ended(12_000);
+    var runs =
+        List.of(
+            RunSafety.of(Runs.failover().build(), List.of()),
+            RunSafety.of(unended.build(), List.of()));
+
+    assertThat(SafetyFinding.ofRuns(runs).getFirst().text())
+        .matches("at least 2\\.99\\d* s to at least 3\\.402 s; .*");
+  }
+
+  @Test
+  void a_certificate_states_steal_time() throws Exception {
+    assertThat(
+            certificate(OverloadTest.stolen(6_000, 500).phase(5_000, Phase.FAULTS).ended(20_000)))
+        .contains("hypervisor withheld the CPUs for 500 ms");
+  }
 }

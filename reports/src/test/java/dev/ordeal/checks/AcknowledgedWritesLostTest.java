@@ -146,4 +146,27 @@ class AcknowledgedWritesLostTest {
         .contains("writes lost 1,")
         .doesNotContain("first to last");
   }
+
+  @Test
+  void a_loss_whose_server_is_unknown_names_none() {
+    var run =
+        Runs.failover()
+            .operation(
+                11_001,
+                1,
+                "primary",
+                OperationKind.APPEND,
+                ClientOutcome.OK,
+                "w1",
+                11_001,
+                "",
+                0,
+                "s");
+
+    assertThat(NONE.judge(run.build()).words())
+        .matches(
+            "1 acknowledged writes are missing on node2, acknowledged from [\\d.]+ s to [\\d.]+"
+                + " s\\.");
+    assertThat(Runs.witnessNodes(NONE, run)).containsExactly("node2");
+  }
 }

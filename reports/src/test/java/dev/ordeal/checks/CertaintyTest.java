@@ -117,4 +117,13 @@ class CertaintyTest {
         .map(Symptom::observation)
         .containsExactly("it ran its server as a primary without being the leader");
   }
+
+  @Test
+  void steal_time_explains_a_miss_that_is_no_longer_than_it() {
+    EvidenceBuilder run = OverloadTest.stolen(11_000, 500);
+    Runs.failover().build().events().forEach(run::add);
+
+    Runs.cannotSay(new WritesOut(Duration.ofSeconds(3)), run, "overloaded");
+    Runs.fails(new WritesOut(Duration.ofMillis(2_500)), run, "allows 2.5 s");
+  }
 }

@@ -97,6 +97,9 @@ class EventCodecTest {
           new Event.CommandEnded(18, 17, "node1", "true", Optional.of(0), ""),
           new Event.ConsumerState(18, "feed", Optional.of("42704")),
           new Event.ConsumerIdle(18, "feed", 17),
+          new Event.ReplicationChanged(18, Optional.of(true)),
+          new Event.LeaderUnreported(18, "node2"),
+          new Event.CpuStolen(18, 1, 9, 3, 4),
           new Event.ChangesReceived(18, "feed", "w1", List.of(new Range(1, 9))),
           new Event.RunEnded(19, true, "done"));
 

@@ -7,6 +7,8 @@ import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.certificate.Independence;
+import dev.ordeal.checks.Figure;
+import dev.ordeal.checks.FigureStatistics;
 import dev.ordeal.evidence.UnreadableEvidence;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,28 +113,27 @@ public record Derivation(
 
   private static Optional<Distribution> distribution(
       Promise promise, double share, double confidence, List<TrialRecord> trials) {
-    List<Certification.Found> measured = promise.measuredIn(trials);
-    double[] least =
-        measured.stream().mapToDouble(found -> found.value().orElseThrow()).sorted().toArray();
-    double[] most =
-        measured.stream()
-            .mapToDouble(found ->
-                found.isLowerBound() ? Double.POSITIVE_INFINITY : found.value().orElseThrow())
-            .sorted()
-            .toArray();
+    List<Figure> measured =
+        promise.measuredIn(trials).stream()
+            .map(found -> found.figure(promise.unit()))
+            .filter(Figure::hasValue)
+            .toList();
+    if (measured.isEmpty()) {
+      return Optional.empty();
+    }
+    var all = new FigureStatistics(measured);
     return FigureBounds.first(promise.terms(), promise.unit())
-        .filter(_ -> least.length > 0)
         .map(bound ->
             new Distribution(
                 bound,
-                least[least.length - 1],
+                all.least(all.count()),
                 DoubleStream.concat(
                         DoubleStream.of(share),
                         DoubleStream.of(0.5, 0.9, 0.95, 0.99)
                             .filter(usual -> Math.abs(usual - share) > 1e-9))
                     .sorted()
-                    .mapToObj(each -> Quantiles.of(least, most, each, confidence))
+                    .mapToObj(each -> Quantiles.of(all, each, confidence))
                     .toList(),
-                Optional.of(true).filter(_ -> Double.isInfinite(most[most.length - 1]))));
+                Optional.of(true).filter(_ -> all.isLowerBound(all.count()))));
   }
 }

@@ -1,8 +1,10 @@
 package dev.ordeal.certify;
 
+import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.checks.Check;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.language.DefaultPromises;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.yaml.LocatedYaml;
@@ -58,6 +60,14 @@ public final class ObjectiveChecks {
                 new UnreadableEvidence(source + ":1:1: the promises in this file are not valid"));
     return ScenarioReader.read(FILE, SCENARIO, EnvironmentLibrary.shipped(), new Problems())
         .orElseThrow()
-        .withPromises(checks);
+        .withPromises(
+            checks,
+            plan.promisesOf(scenario).stream()
+                .filter(promise -> promise.scenario().isPresent())
+                .map(PlannedPromise::name)
+                .filter(name ->
+                    TestedSetup.ofScenario(plan.files(), scenario, "promises." + name).isEmpty())
+                .filter(DefaultPromises.NAMES::contains)
+                .toList());
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification.Quantile;
+import dev.ordeal.checks.FigureStatistics;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
@@ -14,12 +15,10 @@ final class Quantiles {
   private Quantiles() {}
 
   /**
-   * @param least at least one value, in ascending order
-   * @param most the same with infinity for each that is only a lower bound, in ascending order
    * @param share from 0 to 1: 0.5 for the median
    */
-  static Quantile of(double[] least, double[] most, double share, double confidence) {
-    int count = least.length;
+  static Quantile of(FigureStatistics all, double share, double confidence) {
+    int count = all.count();
     var below = BinomialDistribution.of(count, share);
     double error = 1 - confidence + SamplingPlan.ROUNDING;
     // The quantile lies below value number k (from 1) only if fewer than k values are below it.
@@ -34,11 +33,11 @@ final class Quantiles {
     int middle = Math.max(1, (int) Math.ceil(share * count - 1e-9));
     return new Quantile(
         share,
-        least[middle - 1],
-        lower == 0 ? OptionalDouble.empty() : OptionalDouble.of(least[lower - 1]),
-        upper > count || Double.isInfinite(most[upper - 1])
+        all.least(middle),
+        lower == 0 ? OptionalDouble.empty() : OptionalDouble.of(all.least(lower)),
+        upper > count || Double.isInfinite(all.most(upper))
             ? OptionalDouble.empty()
-            : OptionalDouble.of(most[upper - 1]),
-        Optional.of(true).filter(_ -> most[middle - 1] > least[middle - 1]));
+            : OptionalDouble.of(all.most(upper)),
+        Optional.of(true).filter(_ -> all.isLowerBound(middle)));
   }
 }

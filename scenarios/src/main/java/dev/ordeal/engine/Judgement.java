@@ -10,7 +10,9 @@ import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Judge;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.checks.WhileSynchronous;
 import dev.ordeal.environment.HttpApplication;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.DefaultPromises;
 import dev.ordeal.language.ModelGap;
@@ -38,6 +40,14 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
         scenario.promisedByDefault().contains(check.promise())
             && check instanceof ApplicationWrites
             && !ApplicationWrites.wasReadBackTried(evidence));
+    // The scenario that carries the promises of a certificate has no steps.
+    if (DefaultPromises.dependOnMode(scenario)
+        || !evidence.list(Event.ReplicationChanged.class).isEmpty()) {
+      checks.replaceAll(check ->
+          scenario.promisedByDefault().contains(check.promise())
+              ? new WhileSynchronous(check)
+              : check);
+    }
     List<ModelGap> reached =
         Stream.concat(
                 ModelGap.recordedIn(evidence), ModelGap.unrecordedIn(evidence, scenario).stream())

@@ -14,6 +14,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +38,9 @@ final class Masking {
   private final Environment environment;
   private final List<String> ofScenario;
 
+  /** The parts of the run in which a secret remains. */
+  private final Set<String> remaining = new ConcurrentSkipListSet<>();
+
   Masking(Environment environment, List<String> ofScenario) {
     this.environment = environment;
     this.ofScenario = ofScenario;
@@ -48,7 +53,15 @@ final class Masking {
   }
 
   String of(String text) {
-    return text.isEmpty() ? text : mask().apply(text);
+    if (text.isEmpty()) {
+      return text;
+    }
+    SecretMask mask = mask();
+    String masked = mask.apply(text);
+    if (mask.remainsIn(masked)) {
+      remaining.add("the events");
+    }
+    return masked;
   }
 
   /** A secret that is an ordinary word must not hide what a run cannot show. */
@@ -73,7 +86,11 @@ final class Masking {
     return new Recorder() {
       @Override
       public void record(Event event) {
-        next.record(of(event));
+        Event masked = of(event);
+        if (event instanceof Event.RunEnded && !remaining.isEmpty()) {
+          next.record(new Event.Note(event.atNs(), CoverageNotes.unmaskedSecret(remaining)));
+        }
+        next.record(masked);
       }
 
       @Override
@@ -120,6 +137,9 @@ final class Masking {
           Event.AddressSample _,
           Event.RecoverySample _,
           Event.ElectionSample _,
+          Event.ReplicationChanged _,
+          Event.LeaderUnreported _,
+          Event.CpuStolen _,
           Event.LeaderKeyChanged _,
           Event.StoreProbe _,
           Event.ProxySample _,
@@ -166,13 +186,23 @@ final class Masking {
     }
     try {
       for (Path file : files) {
-        mask().copy(file, Files.createDirectories(logs).resolve(file.getFileName()));
+        keep(file, Files.createDirectories(logs).resolve(file.getFileName()));
       }
     } finally {
       for (Path file : files) {
         Files.delete(file);
       }
       Files.delete(unmasked);
+    }
+  }
+
+  private void keep(Path file, Path copy) throws IOException {
+    SecretMask mask = mask();
+    mask.copy(file, copy);
+    try (Stream<String> lines = Files.lines(copy)) {
+      if (lines.anyMatch(mask::remainsIn)) {
+        remaining.add("logs/" + copy.getFileName());
+      }
     }
   }
 }

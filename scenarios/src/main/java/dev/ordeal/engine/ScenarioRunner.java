@@ -15,6 +15,7 @@ import dev.ordeal.evidence.Sensor;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.Scenario.Blindfold;
 import dev.ordeal.language.Step;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.sensors.SamplingIntervals;
 import dev.ordeal.sensors.Sensors;
@@ -61,6 +62,7 @@ final class ScenarioRunner {
   private final BackgroundLoad background;
   private final Sensors sensors;
   private final ElectionSampling elections;
+  private final ReplicationWatch replication;
   private final StepRunner steps;
   private Optional<ApplicationWorkload> application = Optional.empty();
   private boolean hasSettled;
@@ -78,6 +80,7 @@ final class ScenarioRunner {
     this.logs = logs;
     background = new BackgroundLoad(run);
     elections = new ElectionSampling(run);
+    replication = new ReplicationWatch(run);
     sensors =
         new Sensors(
             run.world(),
@@ -137,6 +140,7 @@ final class ScenarioRunner {
         .forEach(node -> run.note(ArchiveFedStandbys.note(node.value())));
     sensors.start();
     elections.start(scenario);
+    replication.start(scenario);
     for (Blindfold off : scenario.sensorsOff()) {
       sensors.switchOff(off.sensor(), off.target());
     }
@@ -284,6 +288,7 @@ final class ScenarioRunner {
       run.interruption()
           .pause(randomDuration(step.after().atLeast(), step.after().atMost(), pauses));
       recorder.record(new Event.StepStarted(recorder.nowNs(), i, step.text()));
+      replication.before(step);
       int index = i;
       StepResult result =
           steps.run(step, late -> recorder.record(late.event(recorder.nowNs(), index)));
@@ -345,6 +350,7 @@ final class ScenarioRunner {
         }
       }
       enter(Phase.COLLECT);
+      environment.inspect(new Inspection.StealTime(), recorder);
       workload.stop();
       application.ifPresent(ApplicationWorkload::stop);
       String shortfall = hasSettled ? background.shortfall() : "";
@@ -352,11 +358,7 @@ final class ScenarioRunner {
       if (abortReason.isEmpty()) {
         environment.inspect(new Inspection.ProxyCounters(), recorder);
         var leader = steps.resolver().awaitLeader();
-        // Checks take the rows of the recorded leader, and a sensor that polls reports a new one
-        // late.
-        leader.ifPresent(node ->
-            run.interruption()
-                .await(() -> run.leaders().isRecorded(node), POLL_INTERVAL, LEADER_POLL_LIMIT));
+        leader.ifPresent(this::awaitReport);
         if (!hasSettled && leader.isPresent() && RowCollector.isInRecovery(run, leader.get())) {
           run.note("could not read the final rows: " + leader.get() + " is still in recovery");
         } else {
@@ -375,7 +377,21 @@ final class ScenarioRunner {
       return EvidenceText.of(interruptionRequest);
     } finally {
       elections.stop();
+      replication.stop();
       sensors.stop();
+    }
+  }
+
+  /**
+   * Checks take the rows of the recorded leader, and a sensor that polls reports a new one late.
+   */
+  private void awaitReport(NodeName leader) {
+    if (!run.interruption()
+        .await(() -> run.leaders().isRecorded(leader), POLL_INTERVAL, LEADER_POLL_LIMIT)) {
+      recorder.record(new Event.LeaderUnreported(recorder.nowNs(), leader.value()));
+      run.note(
+          "%s is the leader, but the watch on the leader key did not report it within %s"
+              .formatted(leader, DurationText.of(LEADER_POLL_LIMIT)));
     }
   }
 

@@ -9,6 +9,7 @@ import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Scalars;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The safety promises that a scenario makes unless it sets its own bounds, or allows the harm. */
@@ -46,9 +47,7 @@ public final class DefaultPromises {
         && plan.existing().filter(cluster -> cluster.members().isEmpty()).isEmpty()) {
       defaults.add(ONE_PRIMARY);
     }
-    if (!allowed.contains(Harm.LOST_WRITES)
-        && (plan.offers(Capability.SYNCHRONOUS_MODE)
-            || steps.stream().anyMatch(DefaultPromises::beginsSynchronousMode))) {
+    if (!allowed.contains(Harm.LOST_WRITES) && isEverSynchronous(plan, steps)) {
       if (workload.writesPerSecond() > 0) {
         defaults.add(NO_LOSS);
       }
@@ -68,11 +67,28 @@ public final class DefaultPromises {
     return defaults;
   }
 
-  private static boolean beginsSynchronousMode(Step step) {
+  private static boolean isEverSynchronous(EnvironmentPlan plan, List<Step> steps) {
+    return plan.offers(Capability.SYNCHRONOUS_MODE)
+        || steps.stream().anyMatch(step -> synchronousModeAfter(step).orElse(false));
+  }
+
+  /** Whether the step turns synchronous mode on or off; empty if it does neither. */
+  public static Optional<Boolean> synchronousModeAfter(Step step) {
     return ConfiguredSetting.of(step.action())
-        .anyMatch(setting ->
-            setting.path().equals("synchronous_mode")
-                && List.of("on", "true", "yes", "1", "quorum").contains(setting.value()));
+        .filter(setting -> setting.path().equals("synchronous_mode"))
+        .findFirst()
+        .map(setting -> List.of("on", "true", "yes", "1", "quorum").contains(setting.value()));
+  }
+
+  /**
+   * Whether a loss is forbidden by default, and replication is synchronous in a part of the run.
+   */
+  public static boolean dependOnMode(Scenario scenario) {
+    boolean atStart = scenario.plan().offers(Capability.SYNCHRONOUS_MODE);
+    return Stream.of(NO_LOSS, NO_APPLICATION_LOSS)
+            .anyMatch(check -> scenario.promisedByDefault().contains(check.promise()))
+        && scenario.steps().stream()
+            .anyMatch(step -> synchronousModeAfter(step).equals(Optional.of(!atStart)));
   }
 
   /** The word under {@code allow} that withdraws the default promise. */

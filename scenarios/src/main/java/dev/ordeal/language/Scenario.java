@@ -171,6 +171,12 @@ public record Scenario(
   /** The same scenario to judge evidence by other promises, without expected outcomes or needs. */
   @Internal
   public Scenario withPromises(List<Check> others) {
+    return withPromises(others, List.of());
+  }
+
+  /** The same, where {@code byDefault} names those that are made by default. */
+  @Internal
+  public Scenario withPromises(List<Check> others, List<String> byDefault) {
     return new Scenario(
         position,
         text,
@@ -188,7 +194,9 @@ public record Scenario(
         steps,
         others,
         new TreeMap<>(),
-        firstLeader);
+        firstLeader,
+        List.of(),
+        byDefault);
   }
 
   /**

@@ -1,11 +1,11 @@
 package dev.ordeal.trials;
 
 import dev.ordeal.checks.Figure;
+import dev.ordeal.checks.FigureStatistics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Minimum, median and maximum of one figure over several trials of a scenario. Each of them is a
@@ -37,28 +37,9 @@ public record FigureSummary(
   public record Measured(String promise, Figure figure) {}
 
   private static FigureSummary summarize(Key key, List<Figure> found) {
+    var all = new FigureStatistics(found);
     return new FigureSummary(
-        key.promise,
-        key.figure,
-        key.unit,
-        found.size(),
-        statistic(found, sorted -> sorted[0]),
-        statistic(
-            found, sorted -> (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2),
-        statistic(found, sorted -> sorted[sorted.length - 1]));
-  }
-
-  private static Figure statistic(List<Figure> found, ToDoubleFunction<double[]> ofSorted) {
-    double least =
-        ofSorted.applyAsDouble(found.stream().mapToDouble(Figure::value).sorted().toArray());
-    double most =
-        ofSorted.applyAsDouble(
-            found.stream()
-                .mapToDouble(each -> each.isLowerBound() ? Double.POSITIVE_INFINITY : each.value())
-                .sorted()
-                .toArray());
-    var figure = new Figure(found.getFirst().name(), least, found.getFirst().unit());
-    return most > least ? figure.asLowerBound() : figure;
+        key.promise, key.figure, key.unit, all.count(), all.min(), all.median(), all.max());
   }
 
   private record Key(String promise, String figure, String unit) {}

@@ -1,5 +1,6 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import java.util.HashSet;
@@ -8,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * Passes on the notes that runs record about their environment, such as what the sensors cannot
- * see; each one once, however many runs repeat it.
+ * see, and about secrets that remain; each one once, however many runs repeat it.
  */
 public final class StartNotes implements Consumer<Event> {
   private final Consumer<String> print;
@@ -23,7 +24,9 @@ public final class StartNotes implements Consumer<Event> {
   public synchronized void accept(Event event) {
     if (event instanceof Event.PhaseStarted started) {
       isStarting = started.phase() == Phase.START;
-    } else if (event instanceof Event.Note note && isStarting && printed.add(note.words())) {
+    } else if (event instanceof Event.Note note
+        && (isStarting || CoverageNotes.isUnmaskedSecret(note))
+        && printed.add(note.words())) {
       print.accept("note: " + note.words());
     }
   }

@@ -3,6 +3,8 @@ package dev.ordeal.certify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.certificate.Certification.Quantile;
+import dev.ordeal.checks.Figure;
+import dev.ordeal.checks.FigureStatistics;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -61,18 +63,24 @@ class QuantilesTest {
   }
 
   private static Quantile exact(double[] sorted, double share, double confidence) {
-    return Quantiles.of(sorted, sorted, share, confidence);
+    return Quantiles.of(exactBelow(Double.POSITIVE_INFINITY, sorted), share, confidence);
+  }
+
+  private static FigureStatistics exactBelow(double limit, double[] values) {
+    return new FigureStatistics(
+        Arrays.stream(values)
+            .mapToObj(value -> new Figure("", value, "s"))
+            .map(figure -> figure.value() < limit ? figure : figure.asLowerBound())
+            .toList());
   }
 
   @Test
   void a_lower_bound_leaves_only_the_quantiles_below_it_exact() {
-    double[] most = upTo(10);
-    Arrays.fill(most, 8, 10, Double.POSITIVE_INFINITY);
+    FigureStatistics all = exactBelow(9, upTo(10));
 
-    Quantile median = Quantiles.of(upTo(10), most, 0.5, 0.975);
+    Quantile median = Quantiles.of(all, 0.5, 0.975);
     assertThat(median.figure("s").text()).isEqualTo("5 s");
     assertThat(median.atMost()).isEmpty();
-    assertThat(Quantiles.of(upTo(10), most, 0.9, 0.975).figure("s").text())
-        .isEqualTo("at least 9 s");
+    assertThat(Quantiles.of(all, 0.9, 0.975).figure("s").text()).isEqualTo("at least 9 s");
   }
 }

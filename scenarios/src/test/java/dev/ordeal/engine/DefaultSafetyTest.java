@@ -120,4 +120,75 @@ class DefaultSafetyTest {
     assertThat(RunSafety.of(evidence, judgement.verdicts()).lostWrites().state())
         .isEqualTo(ObservedFact.State.CLEAR);
   }
+
+  private static final String ASYNCHRONOUS_LOSS =
+      """
+        - cut: { between: leader, and: every-replica, services: postgresql, by: silence }
+        - { after: 2s, power-off: leader }
+        - { expect: { leader: another-node }, within: 40s }
+        - heal: everything
+        - { expect: { streaming: 2 }, within: 60s }
+      """;
+
+  private static String turning(boolean on) {
+    return "  - reconfigure: { synchronous_mode: %s }\n  - wait: 8s\n".formatted(on);
+  }
+
+  private static void assertLossIsUnpromised(String environment, String steps) {
+    Scenario scenario =
+        scenario(environment, "steps:\n" + steps + "promises: { leader-changes: { at-most: 9 } }");
+    Evidence evidence = SimulatedRun.run(scenario, 1);
+    Judgement judgement = Judgement.of(scenario, evidence);
+
+    assertThat(judgement.outcome()).as("%s", judgement).isEqualTo(Outcome.PASS);
+    assertThat(judgement.verdicts().getLast().words())
+        .containsPattern("\\d+ lost writes were acknowledged without synchronous replication");
+    assertThat(RunSafety.of(evidence, judgement.verdicts()).findings().get(1).text())
+        .matches("\\d+ acknowledged writes were lost \\(no promise forbids it\\)");
+  }
+
+  @Test
+  void a_loss_before_synchronous_mode_is_turned_on_is_unpromised() {
+    assertLossIsUnpromised("three-nodes", ASYNCHRONOUS_LOSS + turning(true));
+  }
+
+  @Test
+  void a_loss_after_synchronous_mode_is_turned_off_is_unpromised() {
+    assertLossIsUnpromised("three-nodes-synchronous", turning(false) + ASYNCHRONOUS_LOSS);
+  }
+
+  @Test
+  void a_loss_before_a_standby_becomes_synchronous_is_unpromised() {
+    assertLossIsUnpromised(
+        "three-nodes",
+        """
+          - cut: { between: leader, and: every-replica, services: postgresql, by: refusal }
+          - { after: 2s, reconfigure: { synchronous_mode: true } }
+          - { after: 100ms, power-off: leader }
+          - { expect: { leader: another-node }, within: 40s }
+          - { expect: { writes: flowing }, within: 20s }
+        """);
+  }
+
+  @Test
+  void a_loss_after_synchronous_mode_is_turned_on_breaks_the_promise() {
+    String steps = FORCED_FAILOVER.replace("steps:\n", "steps:\n" + turning(true));
+
+    assertThat(
+            verdict(
+                    "acknowledged-writes-lost",
+                    scenario("three-nodes", steps.replace("any-replica", "asynchronous-standby")))
+                .outcome())
+        .isEqualTo(Outcome.FAIL);
+  }
+
+  @Test
+  void a_promise_in_the_file_counts_losses_in_every_mode() {
+    String rest =
+        "steps:\n%s%spromises: { acknowledged-writes-lost: { exactly: 0 } }"
+            .formatted(ASYNCHRONOUS_LOSS, turning(true));
+
+    assertThat(verdict("acknowledged-writes-lost", scenario("three-nodes", rest)).outcome())
+        .isEqualTo(Outcome.FAIL);
+  }
 }

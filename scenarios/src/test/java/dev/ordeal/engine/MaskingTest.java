@@ -185,4 +185,26 @@ class MaskingTest {
       }
     }
   }
+
+  @Test
+  void a_secret_that_remains_in_the_run_is_reported() {
+    List<Event> heard = new ArrayList<>();
+
+    assertThatThrownBy(() -> start(TEXT.replace("x9z", "saw"), heard))
+        .isInstanceOf(UnsupportedProject.class);
+
+    assertThat(heard.toString())
+        .containsOnlyOnce("could not be masked")
+        .contains("remains in logs/node1.log, the events;");
+  }
+
+  @Test
+  void a_short_secret_that_nothing_prints_is_not_reported() {
+    List<Event> heard = new ArrayList<>();
+
+    assertThatThrownBy(() -> start(TEXT.replace("x9z", "aw"), heard))
+        .isInstanceOf(UnsupportedProject.class);
+
+    assertThat(heard.toString()).doesNotContain("could not be masked");
+  }
 }

@@ -31,6 +31,6 @@ record ShownOutage(Outage span, Figure length) {
   }
 
   String text() {
-    return (length.isLowerBound() ? "at least " : "") + DurationText.of(lengthNs());
+    return length.text(_ -> DurationText.of(lengthNs()));
   }
 }

@@ -69,15 +69,12 @@ final class TrialText {
 
   /** {@code 2.700 s}, {@code at least 17.431 s} or {@code unknown}. */
   static String seconds(Figure time) {
-    return time.hasValue() ? number(time) + " s" : time.text();
+    return time.text(value -> String.format(Locale.ROOT, "%.3f s", value));
   }
 
   /** The same without the unit. */
   static String number(Figure time) {
-    return time.hasValue()
-        ? (time.isLowerBound() ? "at least " : "")
-            + String.format(Locale.ROOT, "%.3f", time.value())
-        : time.text();
+    return time.text(value -> String.format(Locale.ROOT, "%.3f", value));
   }
 
   /**

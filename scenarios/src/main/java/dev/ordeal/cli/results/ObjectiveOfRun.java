@@ -7,6 +7,7 @@ import dev.ordeal.certify.KeptRuns;
 import dev.ordeal.certify.ObjectiveChecks;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
+import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Evidence;
@@ -38,13 +39,13 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
     if (keptBy.isPresent()) {
       Path certification = keptBy.get();
       CertificationPlan plan = CertificationState.readPlan(certification);
+      Scenario certified =
+          ObjectiveChecks.of(
+              plan,
+              evidence.run().scenarioFile().replaceFirst("\\.ya?ml$", ""),
+              certification.resolve(RepeatCommand.CERTIFICATION));
       Scenario scenario =
-          original.withPromises(
-              ObjectiveChecks.of(
-                      plan,
-                      evidence.run().scenarioFile().replaceFirst("\\.ya?ml$", ""),
-                      certification.resolve(RepeatCommand.CERTIFICATION))
-                  .promises());
+          original.withPromises(certified.promises(), certified.promisedByDefault());
       return Optional.of(
           new ObjectiveOfRun(
               scenario,
@@ -85,7 +86,12 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
   /** The safety facts of the run, whatever the objective promises. */
   RunSafety safety(Path run) {
     return RunSafety.ofTrial(
-        KeptRuns.safety(run), true, judgement.verdicts().stream().map(Verdict::promise).toList());
+        KeptRuns.safety(run),
+        true,
+        judgement.verdicts().stream()
+            .filter(verdict -> verdict.outcome() != Outcome.PASS)
+            .map(Verdict::promise)
+            .toList());
   }
 
   private static String text(Check check) {

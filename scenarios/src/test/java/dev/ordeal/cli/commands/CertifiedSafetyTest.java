@@ -188,4 +188,15 @@ class CertifiedSafetyTest {
             "not compared the application's secrets in crash.yaml",
             "not compared three-nodes.yaml, which came from Ordeal");
   }
+
+  @Test
+  void a_loss_before_synchronous_mode_is_stated_and_refutes_nothing() throws IOException {
+    scenario("late", "", LOSS + ", reconfigure: { synchronous_mode: true }, wait: 3s", IN_TIME);
+
+    for (Called called : List.of(certify("state", "late.yaml"), verify("state"))) {
+      assertThat(called.exitCode()).as(called.output() + called.error()).isZero();
+      assertThat(called.output()).contains("were lost in 3 of 3", "does not forbid it");
+    }
+    assertThat(Called.with("judge", firstRun("state/evidence").toString()).exitCode()).isZero();
+  }
 }

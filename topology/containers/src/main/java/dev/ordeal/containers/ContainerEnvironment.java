@@ -336,7 +336,10 @@ public final class ContainerEnvironment
       case Inspection.ProxyProcesses _ ->
           plan.proxyNames()
               .forEach(proxy -> ProcessAudit.run(containers().member(proxy), recorder));
-      case Inspection.ProxyCounters _, Inspection.Integrity _, Inspection.Election _ ->
+      case Inspection.ProxyCounters _,
+          Inspection.Integrity _,
+          Inspection.StealTime _,
+          Inspection.Election _ ->
           super.inspect(inspection, recorder);
     }
   }

@@ -1,6 +1,8 @@
 package dev.ordeal.containers.engine;
 
 import com.github.dockerjava.api.exception.DockerException;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Recorder;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -25,24 +27,34 @@ public final class CpuAccount implements AutoCloseable {
   private final World world;
   private final Moment start;
   private final TaskGroup tasks;
+  private final Meter busy;
+  private final Meter stolen;
+  private final List<Theft> thefts = new ArrayList<>();
+  private Moment lastRead;
 
-  CpuAccount(World world) {
+  /** A period between two readings that had steal time. */
+  private record Theft(Moment from, Moment to, long stolenNs, long busyNs) {}
+
+  CpuAccount(World world, CpuCounters counters) {
     this.world = world;
     start = world.monotonic();
+    lastRead = start;
+    busy = new Meter("whole machine", counters::ofMachine);
+    stolen = new Meter("steal time", counters::stolen);
+    meters.addAll(List.of(busy, stolen));
     tasks = world.group("CPU time");
   }
 
   /** Counts from now until it is closed. */
   public static CpuAccount open(World world, List<MemberContainer> containers) {
     var counters = new CpuCounters(Path.of("/"));
-    var account = new CpuAccount(world);
+    var account = new CpuAccount(world, counters);
     for (MemberContainer container : containers) {
       Optional<Path> group = group(container, counters);
       account.add(container.name().value(), () -> group.flatMap(counters::ofGroup));
     }
     account.add("Ordeal", () -> ProcessHandle.current().info().totalCpuDuration());
-    account.add("whole machine", counters::ofMachine);
-    account.add("steal time", counters::stolen);
+
     account.tasks.spawn(
         "read counters",
         () -> {
@@ -65,11 +77,34 @@ public final class CpuAccount implements AutoCloseable {
   }
 
   void add(String part, Supplier<Optional<Duration>> counter) {
-    meters.add(new Meter(part, counter));
+    meters.add(meters.indexOf(busy), new Meter(part, counter));
   }
 
   synchronized void read() {
+    long stolenBefore = stolen.usedNs;
+    long busyBefore = busy.usedNs;
     meters.forEach(Meter::read);
+    Moment now = world.monotonic();
+    if (stolen.usedNs > stolenBefore) {
+      thefts.add(new Theft(lastRead, now, stolen.usedNs - stolenBefore, busy.usedNs - busyBefore));
+    }
+    lastRead = now;
+  }
+
+  /** Records the steal time since the last call. */
+  public synchronized void recordStealTime(Recorder recorder) {
+    read();
+    long nowNs = recorder.nowNs();
+    for (Theft theft : thefts) {
+      recorder.record(
+          new Event.CpuStolen(
+              nowNs,
+              nowNs - lastRead.since(theft.from()).toNanos(),
+              nowNs - lastRead.since(theft.to()).toNanos(),
+              theft.stolenNs(),
+              theft.busyNs()));
+    }
+    thefts.clear();
   }
 
   /** One line for each part: its seconds, and how many CPUs it kept busy on average. */

@@ -2,11 +2,15 @@ package dev.ordeal.containers.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Recorder;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +38,7 @@ class CpuAccountTest {
     Path usage = write("sys/fs/cgroup/" + file, seconds.formatted(10));
     var counters = new CpuCounters(root);
     Path group = counters.group("abc", 7).orElseThrow();
-    try (var account = new CpuAccount(RealWorld.of(1))) {
+    try (var account = new CpuAccount(RealWorld.of(1), counters)) {
       account.add("node1", () -> counters.ofGroup(group));
       account.add("node2", Optional::empty);
       Files.writeString(usage, seconds.formatted(13));
@@ -54,5 +58,40 @@ class CpuAccountTest {
 
     assertThat(new CpuCounters(root).ofMachine()).contains(Duration.ofSeconds(15));
     assertThat(new CpuCounters(root).stolen()).contains(Duration.ofSeconds(7));
+  }
+
+  @Test
+  void each_period_with_steal_time_is_recorded_once() throws IOException {
+    List<Event> events = new ArrayList<>();
+    var recorder =
+        new Recorder() {
+          @Override
+          public void record(Event event) {
+            events.add(event);
+          }
+
+          @Override
+          public long nowNs() {
+            return 7;
+          }
+        };
+    write("proc/stat", "cpu  100 0 0 9000 0 0 0 700 0 0");
+    try (var account = new CpuAccount(RealWorld.of(1), new CpuCounters(root))) {
+      write("proc/stat", "cpu  150 0 0 9000 0 0 0 700 0 0");
+      account.read();
+      write("proc/stat", "cpu  210 0 0 9000 0 0 0 740 0 0");
+      account.recordStealTime(recorder);
+      account.recordStealTime(recorder);
+    }
+
+    assertThat(events)
+        .singleElement()
+        .isInstanceOfSatisfying(
+            Event.CpuStolen.class,
+            period -> {
+              assertThat(period.stolenNs()).isEqualTo(400_000_000);
+              assertThat(period.busyNs()).isEqualTo(600_000_000);
+              assertThat(period.toNs()).isEqualTo(7).isGreaterThan(period.fromNs());
+            });
   }
 }

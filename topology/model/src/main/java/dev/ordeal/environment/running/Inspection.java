@@ -22,6 +22,10 @@ public sealed interface Inspection {
   @Internal
   record Integrity(Event.IntegrityChecked.Subject subject) implements Inspection {}
 
+  /** Reads the CPU time that a hypervisor has withheld since the environment became steady. */
+  @Internal
+  record StealTime() implements Inspection {}
+
   /** Reads once what decides whether a leader could be elected. */
   @Internal
   record Election() implements Inspection {}
