@@ -1,12 +1,6 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.certificate.Certification.Distribution;
-import dev.ordeal.certificate.Certification.InstrumentError;
 import dev.ordeal.certificate.Certification.Objective;
-import dev.ordeal.certificate.Certification.Promise;
-import dev.ordeal.certificate.Certification.Quantile;
-import dev.ordeal.certificate.Certification.TestedFile;
-import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
@@ -129,8 +123,8 @@ final class CertificatePage {
   }
 
   private String measured(Promise promise) {
-    List<Certification.Found> all = promise.measuredIn(certification.trials());
-    long lowerBounds = all.stream().filter(Certification.Found::isLowerBound).count();
+    List<Found> all = promise.measuredIn(certification.trials());
+    long lowerBounds = all.stream().filter(Found::isLowerBound).count();
     return all.size()
         + (lowerBounds == 0
             ? " conclusive trials"

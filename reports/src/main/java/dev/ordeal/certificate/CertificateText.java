@@ -2,9 +2,7 @@ package dev.ordeal.certificate;
 
 import dev.ordeal.certificate.Certification.InEveryTrial;
 import dev.ordeal.certificate.Certification.Objective;
-import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Result;
-import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Figure;
 import java.time.Instant;
 import java.time.ZoneOffset;

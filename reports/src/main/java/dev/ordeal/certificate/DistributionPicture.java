@@ -1,8 +1,6 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.certificate.Certification.Distribution;
 import dev.ordeal.certificate.Certification.Objective;
-import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.pages.Html;
 import java.util.Arrays;
 import java.util.List;

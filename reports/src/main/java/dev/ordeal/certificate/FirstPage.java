@@ -1,9 +1,7 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.certificate.Certification.InstrumentError;
 import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Result;
-import dev.ordeal.certificate.Certification.Tested;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.pages.Html;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.certificate.Certification.Promise;
-import dev.ordeal.certificate.Certification.TrialRecord;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,6 @@ package dev.ordeal.certificate;
 
 import dev.ordeal.certificate.Certification.InEveryTrial;
 import dev.ordeal.certificate.Certification.Objective;
-import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.pages.Html;
 import dev.ordeal.promises.Promises;

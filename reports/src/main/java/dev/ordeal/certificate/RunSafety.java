@@ -2,9 +2,6 @@ package dev.ordeal.certificate;
 
 import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.SafetyFact;
-import dev.ordeal.certificate.Certification.Found;
-import dev.ordeal.certificate.Certification.Safety;
-import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.certificate.ObservedFact.State;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Outcome;
@@ -76,7 +73,7 @@ public record RunSafety(
     List<String> promised =
         certification.promises().stream()
             .filter(promise -> promise.scenario().equals(trial.scenario()))
-            .map(Certification.Promise::name)
+            .map(Promise::name)
             .toList();
     return certification.hasCertainty()
         ? ofTrial(trial, promised)

@@ -8,7 +8,6 @@ import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.analysis.WritersAtOnce;
-import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Judge;
@@ -28,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The safety facts of a run beyond the two verdicts of {@link Certification.Safety}.
+ * The safety facts of a run beyond the two verdicts of {@link Safety}.
  *
  * @param outage the longest time without writes, in seconds; if inconclusive, a lower limit or no
  *     value

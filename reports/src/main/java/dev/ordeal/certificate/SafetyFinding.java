@@ -2,7 +2,6 @@ package dev.ordeal.certificate;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.pages.Html;
 import java.util.List;

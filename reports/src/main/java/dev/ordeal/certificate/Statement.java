@@ -1,9 +1,7 @@
 package dev.ordeal.certificate;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.Result;
-import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.evidence.UnreadableEvidence;
 import java.nio.charset.StandardCharsets;

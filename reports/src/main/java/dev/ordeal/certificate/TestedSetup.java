@@ -1,9 +1,6 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.Certification.Plan;
-import dev.ordeal.certificate.Certification.Tested;
-import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;

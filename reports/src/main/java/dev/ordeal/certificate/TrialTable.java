@@ -1,8 +1,5 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.certificate.Certification.Found;
-import dev.ordeal.certificate.Certification.Promise;
-import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.pages.Html;
 import java.util.List;
@@ -28,8 +25,7 @@ final class TrialTable {
     boolean hasOutages =
         promises.stream().noneMatch(promise -> promise.name().equals("writes-out"))
             && trials.stream()
-                .anyMatch(
-                    trial -> trial.safety().flatMap(Certification.Safety::details).isPresent());
+                .anyMatch(trial -> trial.safety().flatMap(Safety::details).isPresent());
     if (hasOutages) {
       table.append(Html.element("th", SafetyFinding.OUTAGE));
     }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.certificate.Certification.InstrumentError;
 import dev.ordeal.evidence.UnreadableEvidence;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,19 +1,8 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.certificate.Certification.Distribution;
-import dev.ordeal.certificate.Certification.FileKind;
-import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.InEveryTrial;
-import dev.ordeal.certificate.Certification.InstrumentError;
-import dev.ordeal.certificate.Certification.KeptEvidence;
 import dev.ordeal.certificate.Certification.Objective;
-import dev.ordeal.certificate.Certification.Promise;
-import dev.ordeal.certificate.Certification.Quantile;
 import dev.ordeal.certificate.Certification.Result;
-import dev.ordeal.certificate.Certification.Safety;
-import dev.ordeal.certificate.Certification.Tested;
-import dev.ordeal.certificate.Certification.TestedFile;
-import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.OverloadTest;
 import dev.ordeal.analysis.SafetyFact;
-import dev.ordeal.certificate.Certification.Safety;
 import dev.ordeal.checks.ApplicationRuns;
 import dev.ordeal.checks.Runs;
 import dev.ordeal.evidence.ClientOutcome;

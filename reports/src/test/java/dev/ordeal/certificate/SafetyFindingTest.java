@@ -2,9 +2,6 @@ package dev.ordeal.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.Certification.Found;
-import dev.ordeal.certificate.Certification.Safety;
-import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.checks.Outcome;
 import java.util.List;
 import java.util.Map;

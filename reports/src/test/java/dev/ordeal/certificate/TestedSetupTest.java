@@ -2,9 +2,6 @@ package dev.ordeal.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.Certification.FileKind;
-import dev.ordeal.certificate.Certification.Tested;
-import dev.ordeal.certificate.Certification.TestedFile;
 import dev.ordeal.evidence.StoredJson;
 import java.util.List;
 import java.util.TreeMap;

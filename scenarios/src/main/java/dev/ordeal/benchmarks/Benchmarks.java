@@ -1,6 +1,6 @@
 package dev.ordeal.benchmarks;
 
-import dev.ordeal.certificate.Certification.InstrumentError;
+import dev.ordeal.certificate.InstrumentError;
 import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;

@@ -1,8 +1,8 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.FileKind;
 import dev.ordeal.certificate.EarlierAttempt;
+import dev.ordeal.certificate.FileKind;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.world.AtomicFile;

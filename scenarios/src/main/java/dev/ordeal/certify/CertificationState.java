@@ -1,7 +1,7 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Certification.InstrumentError;
-import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.certificate.InstrumentError;
+import dev.ordeal.certificate.TestedFile;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.trials.FolderLock;

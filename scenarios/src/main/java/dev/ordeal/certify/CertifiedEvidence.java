@@ -2,10 +2,10 @@ package dev.ordeal.certify;
 
 import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.Found;
-import dev.ordeal.certificate.Certification.Safety;
-import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.Found;
+import dev.ordeal.certificate.Safety;
 import dev.ordeal.certificate.SafetyDetails;
+import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;

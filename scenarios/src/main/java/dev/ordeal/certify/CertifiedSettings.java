@@ -1,7 +1,7 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.Tested;
+import dev.ordeal.certificate.Tested;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;

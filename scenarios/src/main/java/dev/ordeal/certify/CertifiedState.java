@@ -1,8 +1,8 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.FileKind;
-import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.certificate.FileKind;
+import dev.ordeal.certificate.TestedFile;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.environment.plan.KeptPasswords;
 import dev.ordeal.evidence.SecretMask;

@@ -1,11 +1,12 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.Found;
-import dev.ordeal.certificate.Certification.Safety;
-import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.Found;
 import dev.ordeal.certificate.Independence;
+import dev.ordeal.certificate.Promise;
+import dev.ordeal.certificate.Safety;
 import dev.ordeal.certificate.TestedSetup;
+import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.language.DefaultPromises;
 import java.util.ArrayList;
@@ -26,10 +27,7 @@ public final class CorrectedRules {
   public static List<String> contradictions(Certification certification, List<TrialRecord> trials) {
     List<String> all = new ArrayList<>();
     for (String scenario :
-        certification.promises().stream()
-            .map(Certification.Promise::scenario)
-            .distinct()
-            .toList()) {
+        certification.promises().stream().map(Promise::scenario).distinct().toList()) {
       for (String name : DefaultPromises.NAMES) {
         droppedPromise(certification, scenario, name, of(scenario, trials)).ifPresent(all::add);
       }

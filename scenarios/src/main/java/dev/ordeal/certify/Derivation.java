@@ -1,12 +1,12 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.Distribution;
 import dev.ordeal.certificate.Certification.InEveryTrial;
-import dev.ordeal.certificate.Certification.Promise;
 import dev.ordeal.certificate.Certification.Result;
-import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.Distribution;
 import dev.ordeal.certificate.Independence;
+import dev.ordeal.certificate.Promise;
+import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.FigureStatistics;
 import dev.ordeal.evidence.UnreadableEvidence;

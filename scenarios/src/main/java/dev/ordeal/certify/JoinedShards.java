@@ -1,6 +1,6 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Certification.KeptEvidence;
+import dev.ordeal.certificate.KeptEvidence;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.trials.Folders;
 import java.io.IOException;

@@ -10,6 +10,7 @@ import static dev.ordeal.certify.ObjectiveForm.SCENARIOS;
 import static dev.ordeal.certify.ObjectiveForm.VALID_FOR;
 
 import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.FileKind;
 import dev.ordeal.checks.Check;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
@@ -162,7 +163,7 @@ public final class ObjectiveReader {
   public Optional<Scenario> readKept(CertificationPlan plan, Path file, Problems problems) {
     Path run = file.toAbsolutePath().normalize().resolveSibling("");
     return plan.files().stream()
-        .filter(each -> each.kind() == Certification.FileKind.OBJECTIVES)
+        .filter(each -> each.kind() == FileKind.OBJECTIVES)
         .findFirst()
         .flatMap(objective -> LocatedYaml.read(objective.path(), objective.text(), problems))
         .map(root ->

@@ -1,6 +1,6 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Certification.Quantile;
+import dev.ordeal.certificate.Quantile;
 import dev.ordeal.checks.FigureStatistics;
 import java.util.Optional;
 import java.util.OptionalDouble;

@@ -1,6 +1,6 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Certification;
+import dev.ordeal.certificate.Safety;
 import dev.ordeal.language.DefaultPromises;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.PromiseType;
@@ -76,6 +76,6 @@ final class SafetyPromises {
 
   /** The terms of one of the {@link DefaultPromises}. */
   static String defaultTerms(String name) {
-    return name.equals(Certification.Safety.LEADERS) ? "{ at-most: 1 }" : "{ exactly: 0 }";
+    return name.equals(Safety.LEADERS) ? "{ at-most: 1 }" : "{ exactly: 0 }";
   }
 }

@@ -2,10 +2,10 @@ package dev.ordeal.certify;
 
 import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.Distribution;
 import dev.ordeal.certificate.Certification.InEveryTrial;
 import dev.ordeal.certificate.Certification.Plan;
-import dev.ordeal.certificate.Certification.Promise;
+import dev.ordeal.certificate.Distribution;
+import dev.ordeal.certificate.Promise;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Certification.Found;
-import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.Found;
+import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import java.time.Instant;

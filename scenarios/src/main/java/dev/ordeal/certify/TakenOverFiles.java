@@ -1,7 +1,7 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Certification.FileKind;
-import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.certificate.FileKind;
+import dev.ordeal.certificate.TestedFile;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;

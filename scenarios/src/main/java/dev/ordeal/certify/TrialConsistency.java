@@ -1,8 +1,8 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Certification.Found;
-import dev.ordeal.certificate.Certification.Safety;
-import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.Found;
+import dev.ordeal.certificate.Safety;
+import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;

@@ -1,9 +1,9 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Certification.Found;
-import dev.ordeal.certificate.Certification.KeptEvidence;
-import dev.ordeal.certificate.Certification.Safety;
-import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.Found;
+import dev.ordeal.certificate.KeptEvidence;
+import dev.ordeal.certificate.Safety;
+import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;

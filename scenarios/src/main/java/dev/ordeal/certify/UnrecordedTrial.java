@@ -1,6 +1,6 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Certification.Safety;
+import dev.ordeal.certificate.Safety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Event;

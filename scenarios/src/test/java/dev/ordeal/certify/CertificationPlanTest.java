@@ -2,8 +2,8 @@ package dev.ordeal.certify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.Certification.FileKind;
-import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.certificate.FileKind;
+import dev.ordeal.certificate.TestedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

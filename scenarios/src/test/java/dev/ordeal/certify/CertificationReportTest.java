@@ -3,9 +3,9 @@ package dev.ordeal.certify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.Certification.Result;
-import dev.ordeal.certificate.Certification.TrialRecord;
+import dev.ordeal.certificate.Found;
+import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.ordeal.certificate.Certification.Safety;
+import dev.ordeal.certificate.Safety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;

@@ -2,7 +2,7 @@ package dev.ordeal.certify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.Certification.Found;
+import dev.ordeal.certificate.Found;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;

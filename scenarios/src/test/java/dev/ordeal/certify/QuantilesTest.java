@@ -2,7 +2,7 @@ package dev.ordeal.certify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.Certification.Quantile;
+import dev.ordeal.certificate.Quantile;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.FigureStatistics;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package dev.ordeal.certify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.Certification.FileKind;
-import dev.ordeal.certificate.Certification.TestedFile;
+import dev.ordeal.certificate.FileKind;
+import dev.ordeal.certificate.TestedFile;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;

@@ -1,7 +1,7 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.benchmarks.Benchmarks;
-import dev.ordeal.certificate.Certification.InstrumentError;
+import dev.ordeal.certificate.InstrumentError;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationRun;

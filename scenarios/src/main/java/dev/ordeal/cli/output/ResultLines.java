@@ -2,10 +2,10 @@ package dev.ordeal.cli.output;
 
 import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.TrialRecord;
 import dev.ordeal.certificate.Independence;
 import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certificate.TestedSetup;
+import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.terminal.TerminalText;
 import java.io.PrintWriter;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.StoredCertificate;
+import dev.ordeal.certificate.TestedFile;
 import dev.ordeal.cli.Called;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ class ShippedCertificatesTest {
     assertThat(called.exitCode()).as(called.error() + called.output()).isZero();
     assertThat(page).content().contains(Files.readString(data).strip());
     assertThat(certification.tested().files())
-        .extracting(Certification.TestedFile::text)
+        .extracting(TestedFile::text)
         .contains(Files.readString(HOME.resolve("scenarios/objectives/" + name + ".yaml")));
   }
 }

@@ -3,9 +3,9 @@ package dev.ordeal.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.analysis.Overload;
-import dev.ordeal.certificate.Certification.Found;
-import dev.ordeal.certificate.Certification.Safety;
+import dev.ordeal.certificate.Found;
 import dev.ordeal.certificate.RunSafety;
+import dev.ordeal.certificate.Safety;
 import dev.ordeal.certificate.SafetyDetails;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Outcome;

@@ -10,11 +10,17 @@ import dev.ordeal.assess.failures.RunReading;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.failures.Timings;
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Certification.Found;
 import dev.ordeal.certificate.DrillRecord;
+import dev.ordeal.certificate.FileKind;
+import dev.ordeal.certificate.Found;
+import dev.ordeal.certificate.Promise;
+import dev.ordeal.certificate.Safety;
 import dev.ordeal.certificate.SignedCertificate;
 import dev.ordeal.certificate.SignedDrillRecord;
 import dev.ordeal.certificate.SigningKey;
+import dev.ordeal.certificate.Tested;
+import dev.ordeal.certificate.TestedFile;
+import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.cli.output.AssessmentPrinter;
@@ -184,14 +190,14 @@ record RunViews(DrawnRun run) {
       String unit = verdict.figures().stream().map(Figure::unit).findFirst().orElse("1");
       promises.add(
           new Certification.InEveryTrial(
-              new Certification.Promise("it", verdict.promise(), "", verdict.bound(), unit),
+              new Promise("it", verdict.promise(), "", verdict.bound(), unit),
               1,
               0,
               0,
               Certification.Result.NOT_SHOWN));
     }
     var trial =
-        new Certification.TrialRecord(
+        new TrialRecord(
             "it",
             7,
             0,
@@ -199,16 +205,14 @@ record RunViews(DrawnRun run) {
             found,
             "",
             Optional.empty(),
-            Optional.of(Certification.Safety.of(run.evidence())));
+            Optional.of(Safety.of(run.evidence())));
     var tested =
-        new Certification.Tested(
+        new Tested(
             "simulated",
             "reference",
             new TreeMap<>(),
             new TreeMap<>(),
-            List.of(
-                Certification.TestedFile.of(
-                    Certification.FileKind.SCENARIO, "it.yaml", run.scenario().text())));
+            List.of(TestedFile.of(FileKind.SCENARIO, "it.yaml", run.scenario().text())));
     var certification =
         new Certification(
             Certification.SCHEMA,

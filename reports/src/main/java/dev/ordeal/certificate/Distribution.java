@@ -1,0 +1,35 @@
+package dev.ordeal.certificate;
+
+import static dev.ordeal.certificate.Validation.requireFinite;
+
+import dev.ordeal.checks.Figure;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What was measured in all trials, in the unit of the promise.
+ *
+ * @param bound the promised bound, as a number
+ * @param greatest the greatest value of all trials
+ * @param quantiles in the order of their shares
+ */
+public record Distribution(
+    double bound,
+    double greatest,
+    List<Quantile> quantiles,
+    Optional<Boolean> greatestIsLowerBound) {
+  public Distribution {
+    quantiles = List.copyOf(quantiles);
+    requireFinite(bound, greatest);
+  }
+
+  /** Of exact values. */
+  public Distribution(double bound, double greatest, List<Quantile> quantiles) {
+    this(bound, greatest, quantiles, Optional.empty());
+  }
+
+  /** The greatest value, with its certainty. */
+  public Figure maximum(String unit) {
+    return Found.figure(greatest, unit, greatestIsLowerBound);
+  }
+}

@@ -1,0 +1,9 @@
+package dev.ordeal.certificate;
+
+/** The purpose of a {@link TestedFile}. */
+public enum FileKind {
+  OBJECTIVES,
+  SCENARIO,
+  ENVIRONMENT,
+  CONFIGURATION
+}

@@ -1,0 +1,25 @@
+package dev.ordeal.certificate;
+
+import static dev.ordeal.certificate.Validation.requireCounts;
+import static dev.ordeal.certificate.Validation.requireFinite;
+
+import java.time.Instant;
+
+/**
+ * The error of the instrument: outages of known length, compared with what was measured.
+ *
+ * @param outages how many were planted
+ * @param worstSeconds the error with the largest absolute value; negative if measured too short
+ * @param toleranceSeconds the error that is allowed
+ */
+public record InstrumentError(
+    Instant measured, int outages, double worstSeconds, double toleranceSeconds) {
+  public InstrumentError {
+    requireCounts(outages);
+    requireFinite(worstSeconds, toleranceSeconds);
+  }
+
+  public boolean withinTolerance() {
+    return outages > 0 && Math.abs(worstSeconds) <= toleranceSeconds;
+  }
+}
