@@ -14,6 +14,7 @@ import dev.ordeal.evidence.Sensor;
 import dev.ordeal.evidence.Views;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -29,7 +30,8 @@ class LongRunTest {
   enum Case {
     POLLED_LEADERS,
     READS_BALANCED,
-    READS_DISTRIBUTED
+    READS_DISTRIBUTED,
+    REGISTERS
   }
 
   @ParameterizedTest
@@ -64,6 +66,10 @@ class LongRunTest {
         switch (Case.valueOf(arguments[0])) {
           case POLLED_LEADERS -> judge(new LeaderChanges(0), LongRunTest::agentSample);
           case READS_BALANCED -> judge(new ReadsBalanced(0.1), LongRunTest::read);
+          case REGISTERS ->
+              judge(
+                  new RegistersLinearizable(Duration.ofSeconds(10)),
+                  i -> i < 30_000 ? registerWrite(i) : agentSample(i));
           case READS_DISTRIBUTED ->
               judge(
                   new ReadsDistributed(ReadsDistributed.Algorithm.ROUND_ROBIN),
@@ -109,13 +115,21 @@ class LongRunTest {
   }
 
   private static Event read(int index) {
+    return operation(index, Event.REPLICAS, OperationKind.READ_LATEST);
+  }
+
+  private static Event registerWrite(int index) {
+    return operation(index, Event.PRIMARY, OperationKind.REGISTER_WRITE);
+  }
+
+  private static Event operation(int index, String path, OperationKind kind) {
     return new Event.ClientOperation(
         ns(index),
         index,
-        "reader",
+        "client",
         "s" + index % 100,
-        Event.REPLICAS,
-        OperationKind.READ_LATEST,
+        path,
+        kind,
         ns(index),
         ns(index),
         ClientOutcome.OK,

@@ -374,6 +374,7 @@ public final class ScenarioTests implements AutoCloseable {
     if (inSimulation) {
       return Simulation.run(scenario, file, seed, folder, List.of());
     }
+    CarrierThreads.raiseForContainers();
     EnvironmentPool.Lease lease = pool.lease(scenario.plan());
     try {
       return new Trial(scenario, file, seed, world, lease.environment(), folder, List.of(notes))

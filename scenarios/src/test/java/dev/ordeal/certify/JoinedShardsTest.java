@@ -49,7 +49,8 @@ class JoinedShardsTest {
                     "\"versions\":{",
                     "\"versions\":{\"image ordeal/etcd:local\":\"sha256:"
                         + number
-                        + "\",\"image shop/db:17\":\"sha256:aa\",")
+                        + "\",\"image inputs of docker/setup\":\"one\",\"image"
+                        + " shop/db:17\":\"sha256:aa\",")
             + "\n");
     return shard;
   }
@@ -72,6 +73,7 @@ class JoinedShardsTest {
     "trials.jsonl, '\"seed\":8', '\"seed\":7', 'the trial of server-crashes, seed 7 is also in '",
     "trials.jsonl, '\"agent\":\"', '\"agent\":\"other ', this shard ran with agent other reference"
         + " agent",
+    "trials.jsonl, '\"one\"', '\"two\"', 'this shard ran with image inputs of docker/setup two'",
     "trials.jsonl, sha256:aa, sha256:bb, 'this shard ran with image shop/db:17 sha256:bb, not"
         + " sha256:aa'",
     "certification.json, '\"firstSeed\" : 7', '\"firstSeed\" : 70', cannot merge this shard with ",

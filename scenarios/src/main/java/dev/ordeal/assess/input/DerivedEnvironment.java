@@ -5,11 +5,15 @@ import dev.ordeal.environment.configuration.ForeignParameters;
 import dev.ordeal.environment.configuration.HaproxyRoute;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniKeys;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -135,9 +139,11 @@ final class DerivedEnvironment {
     }
     // An even number of members tolerates no more failures than one member fewer.
     int members = listed == 0 ? 3 : Math.min(MOST_STORE_MEMBERS, (listed - 1) | 1);
-    keys.putObject("store").put("kind", kind).put("members", members);
+    putTimers(
+        keys.putObject("store").put("kind", kind).put("members", members),
+        StoreTimers.ofProduct(StoreKind.valueOf(kind.toUpperCase(Locale.ROOT))));
     assumptions.add(
-        "%s with %d %s and Ordeal's timers, since %s"
+        "%s with %d %s and its default timers, since %s"
             .formatted(
                 kind,
                 members,
@@ -147,6 +153,32 @@ final class DerivedEnvironment {
                     : listed == 0
                         ? "the files do not list its members"
                         : "`hosts` lists " + listed));
+  }
+
+  private static void putTimers(ObjectNode store, StoreTimers timers) {
+    switch (timers) {
+      case StoreTimers.Etcd etcd ->
+          store
+              .put("heartbeat", text(etcd.heartbeatInterval()))
+              .put("election-timeout", text(etcd.electionTimeout()));
+      case StoreTimers.ZooKeeper zooKeeper ->
+          store
+              .put("tick-time", text(zooKeeper.tickTime()))
+              .put("init-limit", zooKeeper.initLimit())
+              .put("sync-limit", zooKeeper.syncLimit())
+              .put("min-session-timeout", text(zooKeeper.minSessionTimeout()))
+              .put("max-session-timeout", text(zooKeeper.maxSessionTimeout()));
+      case StoreTimers.Consul consul ->
+          store
+              .put("raft-multiplier", consul.raftMultiplier())
+              .put("session-ttl-min", text(consul.sessionTtlMin()))
+              .put("probe-interval", text(consul.probeInterval()))
+              .put("rpc-hold-timeout", text(consul.rpcHoldTimeout()));
+    }
+  }
+
+  private static String text(Duration duration) {
+    return duration.toMillis() + "ms";
   }
 
   private void version() {
