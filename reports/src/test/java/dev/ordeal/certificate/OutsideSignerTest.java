@@ -60,4 +60,14 @@ class OutsideSignerTest {
     assertThatThrownBy(() -> outside(shared, shared)).hasMessageContaining("may be shared");
     assertThat(shared).doesNotExist();
   }
+
+  @Test
+  void a_key_that_would_not_be_recognized_as_a_signing_key_is_refused() throws IOException {
+    Path key = folder.resolve("key.pem");
+    SigningKey.at(key);
+    Files.writeString(key, Files.readString(key).replaceFirst("(?s)-----BEGIN PUBLIC.*", ""));
+    Files.delete(SigningKey.publicFile(key));
+
+    assertThatThrownBy(() -> outside(key, key)).hasMessageContaining("openssl pkey -pubout");
+  }
 }

@@ -37,15 +37,17 @@ class BesideEngineIT {
     assertThat(build.waitFor()).isZero();
   }
 
-  private Process start(Path output, String... arguments) throws IOException {
+  private ProcessBuilder command(Path output, String... arguments) {
     var command = new ProcessBuilder(HOME.resolve("docker/ordeal/run-beside-engine").toString());
     command.command().addAll(List.of(arguments));
-    Process process =
-        command
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
+    return command
+        .directory(folder.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(output.toFile());
+  }
+
+  private Process start(Path output, String... arguments) throws IOException {
+    Process process = command(output, arguments).start();
     process.getOutputStream().close();
     return process;
   }
@@ -215,6 +217,47 @@ class BesideEngineIT {
     assertThat(
             docker(new String[] {"volume", "ls", "-q"}, "--filter", "label=dev.ordeal.output-for"))
         .isEmpty();
+  }
+
+  @Test
+  void a_second_command_for_the_same_folder_is_refused() throws Exception {
+    Path output = folder.resolve("first");
+    Process first = start(output, "explore", "--time", "10m", "--jobs", "1");
+    try {
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(() -> assertThat(output).content().contains("first seed"));
+
+      assertThat(start(folder.resolve("second"), "explore", "--runs", "1").waitFor()).isEqualTo(2);
+      assertThat(folder.resolve("second")).content().contains("the same output folder");
+    } finally {
+      first.destroy();
+      first.waitFor();
+    }
+  }
+
+  @Test
+  void results_that_were_cut_off_on_their_way_back_are_fetched_whole() throws Exception {
+    Path state = folder.resolve("runs/exploration/exploration.json");
+    Path tar = Files.createDirectory(folder.resolve("bin")).resolve("tar");
+    Files.writeString(
+        tar,
+        """
+        #!/bin/sh
+        PATH=${PATH#*:}
+        [ "$1" = -x ] || exec tar "$@"
+        tar "$@" && : >'%s' && exit 2
+        """
+            .formatted(state));
+    assertThat(tar.toFile().setExecutable(true)).isTrue();
+    ProcessBuilder onFullDisk = command(folder.resolve("output"), "explore", "--runs", "1");
+    onFullDisk.environment().merge("PATH", tar.getParent() + ":", (path, own) -> own + path);
+
+    assertThat(onFullDisk.start().waitFor()).isEqualTo(4);
+    assertThat(state).isEmptyFile();
+
+    assertThat(start(folder.resolve("next"), "list").waitFor()).isZero();
+    assertThat(state).content().contains("schema");
   }
 
   /** What the engine lists of the environment that only one test has. */

@@ -245,4 +245,34 @@ class NeededFilesTest {
     assertThat(answer.code()).isEqualTo(ExitCode.BAD_INPUT.number());
     assertThat(answer.output()).contains("more than 200 MB", "my project/tests").hasLineCount(1);
   }
+
+  @Test
+  void merge_sees_the_results_that_it_would_replace() throws Exception {
+    Files.writeString(project.resolve("other/certification.json"), "{}");
+
+    assertThat(packed("merge", "a", "--into", "other")).containsExactly("other/certification.json");
+  }
+
+  @Test
+  void commands_that_continue_in_one_folder_are_recognized() throws Exception {
+    assertThat(sharedFolder("certify", "--seed", "2", "--same-cluster", "tests/goal.yaml"))
+        .isEqualTo(sharedFolder("certify", "goal"))
+        .isNotEqualTo(sharedFolder("certify", "other"))
+        .isNotEqualTo(sharedFolder("certify", "goal", "--folder=a"));
+    assertThat(sharedFolder("certify", "goal", "--folder=./a/"))
+        .isEqualTo(sharedFolder("merge", "b", "--into", "a"));
+    assertThat(sharedFolder("explore", "--seed", "3"))
+        .isEqualTo(sharedFolder("explore"))
+        .isNotEqualTo(sharedFolder("explore", "--store", "consul"));
+    assertThat(sharedFolder("run", "server-crashes")).isEmpty();
+    assertThat(sharedFolder("merge", "a")).isEmpty();
+  }
+
+  private String sharedFolder(String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of("bash", SCRIPT.toString(), "--shared-folder"));
+    command.addAll(List.of(arguments));
+    Answer answer = run(command.toArray(String[]::new));
+    assertThat(answer.code()).isZero();
+    return answer.output();
+  }
 }
