@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -76,17 +77,22 @@ public record AttemptLog(Path key, Path folder) {
     }
   }
 
-  /** The attempts that began before this one, in their order; empty if no record can be kept. */
-  public Optional<List<EarlierAttempt>> before(CertificationPlan plan) {
+  /**
+   * The other attempts that began before this one ended, in their order; empty if no record can be
+   * kept.
+   */
+  public Optional<List<EarlierAttempt>> before(CertificationState.Content content) {
+    CertificationPlan plan = content.plan();
+    Instant ended = content.ended();
     if (!Files.isDirectory(folderOf(plan))) {
       return isKept() ? Optional.of(List.of()) : Optional.empty();
     }
     try (var files = Files.list(folderOf(plan))) {
       return Optional.of(
           files
-              .filter(file -> file.toString().endsWith(".json"))
+              .filter(file -> file.toString().endsWith(".json") && !file.equals(fileOf(plan)))
               .map(file -> StoredJson.read(file, StoredJson.LINES, EarlierAttempt.class, 1))
-              .filter(attempt -> attempt.started().isBefore(plan.started()))
+              .filter(attempt -> attempt.started().isBefore(ended))
               .sorted(Comparator.comparing(EarlierAttempt::started))
               .toList());
     } catch (IOException error) {

@@ -82,11 +82,7 @@ public final class CertificationReport {
   private Certification certification(
       Path folder, Optional<InstrumentError> instrument, Optional<List<EarlierAttempt>> attempts) {
     Derivation derived = derive(folder);
-    Instant ended =
-        trials.stream()
-            .map(trial -> trial.started().plusMillis(Math.round(trial.seconds() * 1e3)))
-            .max(Instant::compareTo)
-            .orElse(plan.started());
+    Instant ended = new CertificationState.Content(plan, trials).ended();
     List<TestMachine> machines =
         trials.stream().flatMap(trial -> trial.machine().stream()).distinct().toList();
     return new Certification(

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,14 @@ public final class CertificationState implements AutoCloseable {
       return new CertificationProgress(plan, trials).hasEnded()
           ? now.differenceBesideOrdeal(plan)
           : now.differenceFrom(plan);
+    }
+
+    /** When the last trial ended. */
+    public Instant ended() {
+      return trials.stream()
+          .map(trial -> trial.started().plusMillis(Math.round(trial.seconds() * 1e3)))
+          .max(Instant::compareTo)
+          .orElse(plan.started());
     }
   }
 

@@ -168,6 +168,9 @@ public final class MergeCommand extends Subcommand {
       content = KeptRuns.checked(content, folder);
     }
     Certification certification = CertificationReport.of(content, Path.of(""), Optional.empty());
+    if (CertificateOutput.printIfContradicted(certification, content.plan(), folders, out)) {
+      return ExitCode.INCONCLUSIVE;
+    }
     printer.printResults(certification);
     out.println("No certificate was written; add --into FOLDER to write one.");
     out.println(TerminalText.line(CertificateText.headline(certification)) + ".");

@@ -45,15 +45,9 @@ public final class CertificateOutput {
     CertificationState.Content checked = KeptRuns.checked(content, folder);
     Certification certification =
         CertificationReport.of(
-            checked, folder, CertificationState.instrument(folder), attempts.before(plan));
+            checked, folder, CertificationState.instrument(folder), attempts.before(content));
     var printer = new CertificationPrinter(out, plan);
-    List<String> contradictions = contradictions(certification, plan, folder);
-    if (!contradictions.isEmpty()) {
-      printer.printResults(certification);
-      contradictions.forEach(text -> new ResultLines(out).line("contradicts", text));
-      out.println(
-          "No certificate was written, because this release does not confirm the result; certify"
-              + " again in another --folder.");
+    if (printIfContradicted(certification, plan, List.of(folder), out)) {
       return ExitCode.INCONCLUSIVE;
     }
     attempts.end(plan, certification.result());
@@ -67,15 +61,37 @@ public final class CertificateOutput {
     return ExitCode.of(CertificationPage.outcome(certification.result()));
   }
 
+  /**
+   * Whether the result is a success of another release that the rules of this one do not confirm.
+   * If so, prints it with the reasons.
+   *
+   * @param folders with the evidence
+   */
+  public static boolean printIfContradicted(
+      Certification certification, CertificationPlan plan, List<Path> folders, PrintWriter out) {
+    List<String> contradictions = contradictions(certification, plan, folders);
+    if (contradictions.isEmpty()) {
+      return false;
+    }
+    new CertificationPrinter(out, plan).printResults(certification);
+    contradictions.forEach(text -> new ResultLines(out).line("contradicts", text));
+    out.println(
+        "No certificate was written, because this release does not confirm the result; certify"
+            + " again in another --folder.");
+    return true;
+  }
+
   private static List<String> contradictions(
-      Certification certification, CertificationPlan plan, Path folder) {
+      Certification certification, CertificationPlan plan, List<Path> folders) {
     if (plan.ordeal().equals(OrdealVersion.text())
         || certification.result() != Certification.Result.SHOWN) {
       return List.of();
     }
     return Stream.concat(
             CorrectedRules.contradictions(certification, certification.trials()).stream(),
-            CertifiedEvidence.of(certification, plan, folder).contradictions().stream())
+            folders.stream()
+                .flatMap(folder ->
+                    CertifiedEvidence.of(certification, plan, folder).contradictions().stream()))
         .toList();
   }
 }

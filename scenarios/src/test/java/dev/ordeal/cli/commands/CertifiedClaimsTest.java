@@ -128,6 +128,14 @@ class CertifiedClaimsTest {
     assertThat(sample.state().resolve("certificate.html")).doesNotExist();
   }
 
+  @Test
+  void a_merge_without_a_certificate_reports_the_contradiction_too() {
+    Called called = Called.with("merge", sample.state().toString());
+
+    assertThat(called.exitCode()).as(called.error()).isEqualTo(ExitCode.INCONCLUSIVE.number());
+    assertThat(called.output()).contains("contradicts  cut promises acknowledged-writes-lost");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "power-loss, 0, lost writes  not recorded",

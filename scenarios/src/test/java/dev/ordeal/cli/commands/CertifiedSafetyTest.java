@@ -199,4 +199,16 @@ class CertifiedSafetyTest {
     }
     assertThat(Called.with("judge", firstRun("state/evidence").toString()).exitCode()).isZero();
   }
+
+  @Test
+  void an_attempt_made_while_this_one_was_interrupted_is_listed() throws IOException {
+    scenario("crash", "", CRASH, IN_TIME);
+    certify("first", "crash.yaml");
+    Path trials = folder.resolve("first/trials.jsonl");
+    Files.write(trials, Files.readAllLines(trials).subList(0, 1));
+    certify("second", "crash.yaml");
+
+    assertThat(certify("first", "crash.yaml").output())
+        .containsPattern("this is attempt 2 with this key; before it: .* UTC, shown");
+  }
 }
