@@ -10,7 +10,7 @@ import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
-import dev.ordeal.language.DrillSteps;
+import dev.ordeal.language.DeliberateLoss;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.promises.Capability;
@@ -72,7 +72,7 @@ final class FailureSeries {
       Files.delete(file);
       skipped.add(new SkippedScenario(failure.word(), problems.inOrder().getFirst().message()));
     } else if (scenarios.plan().offers(Capability.RUNNING_CLUSTER)
-        && DrillSteps.losesCommits(scenario.get())
+        && DeliberateLoss.isIn(scenario.get())
         && !request.mayLoseCommits()) {
       Files.delete(file);
       skipped.add(

@@ -6,7 +6,6 @@ import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,18 +43,6 @@ public final class DrillSteps {
     return all;
   }
 
-  /**
-   * Whether the scenario is built to lose commits of the cluster's users: it lets two nodes accept
-   * writes, or keeps asynchronous replicas behind and causes another fault.
-   */
-  public static boolean losesCommits(Scenario scenario) {
-    List<DrillFault> faults = faults(scenario);
-    return faults.contains(DrillFault.FREEZE_AGENT)
-        || (!scenario.plan().offers(Capability.SYNCHRONOUS_MODE)
-            && faults.contains(DrillFault.CUT_REPLICATION)
-            && faults.stream().anyMatch(fault -> fault != DrillFault.CUT_REPLICATION));
-  }
-
   /** Reports a step that is refused, and returns whether it is. */
   static boolean refuses(Step step, ExistingPlan plan, Problems problems) {
     StepAction action = step.action();
@@ -87,7 +74,7 @@ public final class DrillSteps {
     return true;
   }
 
-  private static Optional<DrillFault> fault(StepAction action) {
+  static Optional<DrillFault> fault(StepAction action) {
     return switch (action) {
       case StepAction.Switchover _ -> Optional.of(DrillFault.SWITCHOVER);
       case StepAction.OnNodes step -> DrillPermission.of(step.fault().apply(ANY));

@@ -43,6 +43,7 @@ class DrillGuardsTest {
                 stop: { run: touch touched, undo: touch touched }
                 kill-server: { run: touch touched, undo: touch touched }
                 power-off: systemd
+                freeze: systemd
                 cut-replication: systemd
             """
                 .replace("ADDRESS", "127.0.0.1:" + cluster.socket().getLocalPort()));
@@ -183,6 +184,37 @@ class DrillGuardsTest {
                     "--confirm-data-loss=shop")
                 .output())
         .contains("x cut-replication");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          pause: leader                                                      | --confirm-data-loss shop
+          pause: db2                                                         | --confirm-data-loss shop
+          stop: every-replica, wait: 9s, power-off: leader                   | --confirm-data-loss shop
+          { pause: any-replica, for: 9s }, wait: 5s, kill: { server: leader } | --confirm-data-loss shop
+          stop: db1, start: db2, stop: db2                                   | --confirm-data-loss shop
+          pause: any-replica                                                 | to run this drill
+          { pause: any-replica, for: 4s }, wait: 5s, stop: leader            | to run this drill
+          stop: leader, start: the-stopped, stop: leader                     | to run this drill
+          stop: db1, start: db1, stop: db2, heal: everything, stop: db1      | to run this drill
+          kill: { server: leader }, stop: leader                             | to run this drill
+          """)
+  void on_an_asynchronous_cluster_a_frozen_leader_and_overlapping_faults_need_it_too(
+      String steps, String message) throws IOException {
+    refused(message, "run", scenario(steps), "--environment=" + environment);
+  }
+
+  @Test
+  void undo_does_not_vouch_for_a_drill_that_ran_elsewhere() throws IOException {
+    Files.writeString(
+        environment,
+        Files.readString(environment).replace("cluster: shop", "cluster: never-drilled"));
+    var called = Called.with("undo", environment.toString());
+    assertThat(called.output()).contains("No drill of `never-drilled` is recorded");
+    assertThat(called.exitCode()).isEqualTo(3);
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.language.DeliberateLoss;
 import dev.ordeal.language.DrillSteps;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
@@ -89,8 +90,7 @@ final class DrillSession implements AutoCloseable {
     String cluster = plan.cluster().orElseThrow();
     printPlan(plan, commands, sets, count);
     for (TrialSet set : sets) {
-      if (DrillSteps.losesCommits(set.scenario())
-          && !options.lossConfirmed().equals(plan.cluster())) {
+      if (DeliberateLoss.isIn(set.scenario()) && !options.lossConfirmed().equals(plan.cluster())) {
         throw new UnsupportedProject(
             "nothing was changed; `%s` is built to lose commits of your own clients; to accept that, add --confirm %2$s --confirm-data-loss %2$s"
                 .formatted(set.name(), cluster));

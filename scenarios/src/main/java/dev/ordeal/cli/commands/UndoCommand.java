@@ -1,6 +1,8 @@
 package dev.ordeal.cli.commands;
 
 import dev.ordeal.environment.plan.DatabaseUrl;
+import dev.ordeal.environment.plan.DrillCommands;
+import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.live.existing.Drill;
 import dev.ordeal.live.existing.ObservedTables;
 import dev.ordeal.terminal.ExitCode;
@@ -25,10 +27,12 @@ public final class UndoCommand extends Subcommand {
 
   @Override
   ExitCode run() throws IOException {
-    boolean isDone =
-        target.matches("(?s).*(://|=).*") && !Files.exists(Path.of(target))
-            ? undoObservations()
-            : undoDrill(Path.of(target));
+    return target.matches("(?s).*(://|=).*") && !Files.exists(Path.of(target))
+        ? report(undoObservations())
+        : undoDrill(Path.of(target));
+  }
+
+  private ExitCode report(boolean isDone) {
     out()
         .println(
             isDone
@@ -37,11 +41,19 @@ public final class UndoCommand extends Subcommand {
     return isDone ? ExitCode.HELD : ExitCode.COULD_NOT_RUN;
   }
 
-  private boolean undoDrill(Path file) throws IOException {
-    try (var drill = new Drill(DrillSession.planIn(file), DrillSession.commandsIn(file))) {
+  private ExitCode undoDrill(Path file) throws IOException {
+    ExistingPlan plan = DrillSession.planIn(file);
+    DrillCommands commands = DrillSession.commandsIn(file);
+    if (!Drill.isKnown(plan)) {
+      print(
+          "No drill of `%s` is recorded for this user on this machine, so it is unknown what is left; run this command where the drill ran."
+              .formatted(plan.cluster().orElseThrow()));
+      return ExitCode.INCONCLUSIVE;
+    }
+    try (var drill = new Drill(plan, commands)) {
       drill.undoAll(this::print);
       drill.outputOfFailures().forEach(this::print);
-      return drill.left().isEmpty();
+      return report(drill.left().isEmpty());
     }
   }
 

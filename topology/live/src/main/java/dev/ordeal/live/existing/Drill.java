@@ -44,7 +44,12 @@ public final class Drill implements AutoCloseable {
   public Drill(ExistingPlan plan, DrillCommands commands) throws IOException {
     this.plan = plan;
     this.commands = commands;
-    journal = UndoJournal.ofDrill(plan);
+    journal = UndoJournal.ofDrill(UndoJournal.root(), plan, commands);
+  }
+
+  /** Whether this user has ever begun a drill of that cluster on this machine. */
+  public static boolean isKnown(ExistingPlan plan) {
+    return UndoJournal.knowsDrill(UndoJournal.root(), plan);
   }
 
   /** To be called once the user has named the cluster. */

@@ -58,7 +58,13 @@ final class FaultScript implements AutoCloseable {
     } else {
       runHere(
           resource("undo-timer.sh"),
-          Map.of("record", record.toAbsolutePath().toString(), "undo", own().undo()));
+          Map.of(
+              "record",
+              record.toAbsolutePath().toString(),
+              "undo",
+              own().undo(),
+              "limit",
+              "" + commands.limit().toSeconds()));
       runHere(own().run(), Map.of());
     }
   }

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a drill or an observation still has to undo, one synced file each. It has values, but no
@@ -96,17 +97,54 @@ final class UndoJournal implements AutoCloseable {
   }
 
   /**
+   * The journal of a cluster. It takes over the faults on the same hosts, and the tables with them,
+   * that were recorded while the file had no {@code system-identifier}.
+   *
    * @throws UnsupportedProject if another drill of that cluster is running
    */
-  static UndoJournal ofDrill(ExistingPlan plan) throws IOException {
-    String name = plan.cluster().orElseThrow();
-    return open(root()
-            .resolve(
-                "drill-"
-                    + URLEncoder.encode(name, StandardCharsets.UTF_8)
-                    + plan.systemIdentifier().map("-"::concat).orElse("")))
+  static UndoJournal ofDrill(Path root, ExistingPlan plan, DrillCommands commands)
+      throws IOException {
+    List<Path> folders = foldersOfDrill(root, plan);
+    UndoJournal journal = openDrill(folders.getFirst(), plan);
+    if (folders.size() > 1 && Files.isDirectory(folders.getLast())) {
+      try (UndoJournal earlier = openDrill(folders.getLast(), plan)) {
+        List<Entry> entries = earlier.entries();
+        if (entries.stream()
+            .allMatch(
+                entry -> entry.fault().isEmpty() || commands.hosts().containsValue(entry.host()))) {
+          for (Entry entry : entries) {
+            Files.move(earlier.file(entry), journal.file(entry));
+          }
+        }
+      } catch (IOException | RuntimeException e) {
+        journal.close();
+        throw e;
+      }
+    }
+    return journal;
+  }
+
+  /** Whether this user has ever begun a drill of that cluster on this machine. */
+  static boolean knowsDrill(Path root, ExistingPlan plan) {
+    return foldersOfDrill(root, plan).stream().anyMatch(Files::isDirectory);
+  }
+
+  private static List<Path> foldersOfDrill(Path root, ExistingPlan plan) {
+    String name =
+        "drill-" + URLEncoder.encode(plan.cluster().orElseThrow(), StandardCharsets.UTF_8);
+    return Stream.concat(
+            plan.systemIdentifier().map(id -> name + "-" + id).stream(), Stream.of(name))
+        .map(root::resolve)
+        .toList();
+  }
+
+  private static UndoJournal openDrill(Path folder, ExistingPlan plan) throws IOException {
+    return open(folder)
         .orElseThrow(() ->
-            new UnsupportedProject("another drill of `" + name + "` is running; wait for its end"));
+            new UnsupportedProject(
+                "another drill of `"
+                    + plan.cluster().orElseThrow()
+                    + "` is running; wait for its end"));
   }
 
   /** Removes the folder of a journal that will not be used again, unless it has entries. */

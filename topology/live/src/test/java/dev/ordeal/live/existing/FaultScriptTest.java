@@ -69,6 +69,30 @@ class FaultScriptTest {
   }
 
   @Test
+  void the_timer_also_ends_a_fault_that_begins_after_the_deadline() throws IOException {
+    String late = "(until [ -s calls ]; do sleep 0.1; done; echo run >>calls) >/dev/null 2>&1 &";
+    try (var script = script(own(late), Duration.ofSeconds(6))) {
+      script.apply(Files.createFile(folder.resolve("record")));
+    }
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> assertThat(folder.resolve("calls")).hasContent("undo db1\nrun\nundo db1"));
+  }
+
+  @Test
+  void a_journal_is_found_after_the_file_has_gained_its_system_identifier() throws IOException {
+    DrillCommands commands = commands(Map.of(), Duration.ofMinutes(1));
+    var entry = UndoJournal.Entry.of(commands, DrillFault.STOP, "db1", List.of());
+    try (var journal = UndoJournal.ofDrill(folder, plan(Optional.empty()), commands)) {
+      journal.add(entry);
+    }
+    try (var journal = UndoJournal.ofDrill(folder, plan(Optional.of("1")), commands)) {
+      assertThat(journal.entries()).containsExactly(entry);
+    }
+  }
+
+  @Test
   void the_output_of_a_failed_command_is_not_in_the_message() throws IOException {
     try (var script = script(own("echo token; false; echo run >>calls"))) {
       assertThatThrownBy(() -> script.apply(folder.resolve("record")))
@@ -136,26 +160,38 @@ class FaultScriptTest {
   }
 
   private FaultScript script(Map<DrillFault, DrillCommands.Scripts> own) throws IOException {
+    return script(own, Duration.ofMinutes(1));
+  }
+
+  private FaultScript script(Map<DrillFault, DrillCommands.Scripts> own, Duration limit)
+      throws IOException {
     Files.writeString(folder.resolve("ssh"), SSH_FOR_ONE_LOGIN);
-    var commands =
-        new DrillCommands(
-            folder.resolve("shop.yaml"),
-            Map.of("db1", "db1"),
-            own,
-            List.of("sh", "./ssh"),
-            "patroni",
-            Duration.ofSeconds(2),
-            Duration.ofMinutes(1),
-            Optional.empty());
-    var plan =
-        new ExistingPlan(
-            Optional.of("shop"),
-            Optional.of("1"),
-            DatabaseUrl.parse("host=db1"),
-            Optional.empty(),
-            new TreeMap<>(),
-            List.of());
+    DrillCommands commands = commands(own, limit);
     return new FaultScript(
-        plan, commands, UndoJournal.Entry.of(commands, DrillFault.STOP, "db1", List.of()));
+        plan(Optional.of("1")),
+        commands,
+        UndoJournal.Entry.of(commands, DrillFault.STOP, "db1", List.of()));
+  }
+
+  private DrillCommands commands(Map<DrillFault, DrillCommands.Scripts> own, Duration limit) {
+    return new DrillCommands(
+        folder.resolve("shop.yaml"),
+        Map.of("db1", "db1"),
+        own,
+        List.of("sh", "./ssh"),
+        "patroni",
+        Duration.ofSeconds(2),
+        limit,
+        Optional.empty());
+  }
+
+  private static ExistingPlan plan(Optional<String> systemIdentifier) {
+    return new ExistingPlan(
+        Optional.of("shop"),
+        systemIdentifier,
+        DatabaseUrl.parse("host=db1"),
+        Optional.empty(),
+        new TreeMap<>(),
+        List.of());
   }
 }
