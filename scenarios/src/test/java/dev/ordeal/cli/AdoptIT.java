@@ -210,4 +210,32 @@ class AdoptIT {
     assertThat(refused.error()).startsWith(file + ":").contains("yaml").hasLineCount(1);
     assertThat(folder.resolve("environment.yaml")).doesNotExist();
   }
+
+  @Test
+  void a_failed_build_is_a_failure_of_the_environment() throws IOException {
+    Files.writeString(folder.resolve("Dockerfile"), "FROM scratch\nCOPY missing /\n");
+    Path project =
+        Files.writeString(
+            folder.resolve("compose.yaml"),
+            """
+            services:
+              db1: { build: ., environment: { PATRONI_NAME: db1 } }
+              db2: { build: ., environment: { PATRONI_NAME: db2 } }
+            """);
+    Path environment =
+        Files.writeString(
+            folder.resolve("built.yaml"),
+            "{ compose: { file: compose.yaml }, nodes: [db1, db2], store: { members: 0 }, route:"
+                + " direct }");
+
+    assertThat(
+            List.of(
+                Called.with(
+                    "run", "server-crashes", "--environment=" + environment, "--runs=" + folder),
+                Called.with("adopt", project.toString(), "--start")))
+        .allSatisfy(called -> {
+          assertThat(called.output() + called.error()).contains("could not be built");
+          assertThat(called.exitCode()).as(called.error()).isEqualTo(4);
+        });
+  }
 }

@@ -69,6 +69,7 @@ class CopyStartIT {
           build: .
           pull_policy: build
           network_mode: bridge
+          cap_add: [ NET_ADMIN ]
           environment: { APP_PASSWORD: open-sesame }
           entrypoint: [ sh, -c, "echo $$APP_PASSWORD; exec sleep infinity" ]
           volumes: [ "./conf:/conf:ro", "./keys/missing:/key:ro", "./large:/large:ro", "users:/opt:ro" ]
@@ -150,7 +151,7 @@ class CopyStartIT {
               new SecretMask(copy.secrets())
                   .apply(Files.readString(folder.resolve("logs/side.log"))))
           .endsWith(" ********\n");
-      onlyTheFirewallHidesThisMachine(id, server.getLocalPort());
+      onlyTheFirewallsHideThisMachine(id, server.getLocalPort());
 
       copy.abandonStart();
       assertThat(started.get()).hasMessageContaining("interrupted");
@@ -160,7 +161,7 @@ class CopyStartIT {
     }
   }
 
-  private static void onlyTheFirewallHidesThisMachine(String id, int port) {
+  private static void onlyTheFirewallsHideThisMachine(String id, int port) {
     var network =
         ContainerEngine.connect()
             .client()
@@ -178,7 +179,11 @@ class CopyStartIT {
           .as(service + " times out")
           .isEqualTo(124);
     }
-    shell(id + "-side-network-side", "nft delete table inet ordeal_firewall");
+    assertThat(shell(id + "-side", "nft flush ruleset").exitCode()).isZero();
+    assertThat(shell(id + "-side", connect.formatted(1, gateway, port)).exitCode())
+        .as("a service that has removed the rules of its namespace times out")
+        .isEqualTo(124);
+    ContainerEngine.connect().remove(id + "-ordeal-firewall");
     assertThat(shell(id + "-side", connect.formatted(10, gateway, port)).exitCode()).isZero();
   }
 

@@ -22,6 +22,9 @@ final class CopiedProject {
   /** The helper that copies for {@link CopyInputs} what only the engine can read. */
   static final String INPUTS = "ordeal-inputs";
 
+  /** The helper that holds the rules of {@link CopyFirewall} on the engine's host. */
+  static final String FIREWALL = "ordeal-firewall";
+
   /** The label of containers that are not the user's services; its value is their purpose. */
   static final String HELPER = Inspector.HELPER;
 
@@ -104,7 +107,7 @@ final class CopiedProject {
 
   /** The services that have to run before those of the user. */
   List<String> foundation() {
-    List<String> services = new ArrayList<>(List.of(TOXIPROXY));
+    List<String> services = new ArrayList<>(List.of(TOXIPROXY, FIREWALL));
     names.connected().forEach(service -> services.add(names.network(service)));
     if (volumes.inputs().needsHelper()) {
       services.add(INPUTS);
@@ -129,6 +132,7 @@ final class CopiedProject {
       services.set(CopyNames.processes(node), helpers.processHelper(node));
     }
     services.set(TOXIPROXY, helpers.toxiproxy());
+    services.set(FIREWALL, helpers.firewall());
     ObjectNode networks = root.putObject("networks");
     addresses
         .ofToxiproxy()

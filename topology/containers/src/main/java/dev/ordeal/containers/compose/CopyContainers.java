@@ -2,6 +2,7 @@ package dev.ordeal.containers.compose;
 
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
+import dev.ordeal.containers.addresses.Ipv4Range;
 import dev.ordeal.containers.application.ApplicationHost;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.DataVolume;
@@ -137,6 +138,11 @@ final class CopyContainers implements ContainerSet {
     return services.omitted();
   }
 
+  /** As {@link CopyServices#failure}. */
+  EnvironmentFailed failure(EnvironmentFailed refusal) {
+    return services.failure(refusal);
+  }
+
   /** The parts of the project that a run on this copy leaves out. */
   List<String> untested() {
     return compose.untested();
@@ -244,7 +250,9 @@ final class CopyContainers implements ContainerSet {
    */
   void startFoundation(Duration limit) {
     Waiting.during("the networks of the copy", () -> up.start(limit, project.foundation()));
-    String firewall = CopyFirewall.table(networks.all().stream().map(OwnNetwork::range).toList());
+    List<Ipv4Range> ranges = networks.all().stream().map(OwnNetwork::range).toList();
+    filter(id + "-" + CopiedProject.FIREWALL, CopyFirewall.onBridges(id, ranges));
+    String firewall = CopyFirewall.table(ranges);
     Parallel.forEach(project.names().networkOwners(), owner -> load(owner, firewall));
     try (var _ = Waiting.begin("the mounted files to be copied")) {
       project
@@ -267,10 +275,14 @@ final class CopyContainers implements ContainerSet {
   }
 
   private void load(String owner, String table) {
-    ExecAnswer answer = engine.exec(owner, "root", CALL_LIMIT, "nft", table);
+    filter(owner, "nft", table);
+  }
+
+  private void filter(String owner, String... command) {
+    ExecAnswer answer = engine.exec(owner, "root", CALL_LIMIT, command);
     if (!answer.ok()) {
       throw new EnvironmentFailed(
-          "could not load nftables rules in container %s: %s; check that the kernel supports nftables"
+          "could not load nftables rules in container %s: %s; check that the engine runs on Linux 5.12 or later, with nftables"
               .formatted(owner, answer.describe().lines().findFirst().orElse("")));
     }
   }

@@ -1,6 +1,7 @@
 package dev.ordeal.containers.compose;
 
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.compose.AllowedProject;
@@ -36,12 +37,14 @@ final class CopyServices {
   private final PasswordMask mask;
 
   private final Map<String, String> givenUp = new ConcurrentHashMap<>();
+  private boolean hasFailedBuild;
 
   /**
    * Reads the project, pulls its missing images and runs its builds.
    *
    * @param checkAbandoned throws if the start was abandoned
    * @throws UnsupportedProject when the project cannot be copied
+   * @throws EnvironmentFailed when a build that it needs has failed
    */
   CopyServices(ContainerEngine engine, ComposePlan compose, Runnable checkAbandoned) {
     places = ComposePlaces.in(compose.project());
@@ -58,14 +61,24 @@ final class CopyServices {
     }
     mask = new PasswordMask(compose, model());
     needed = new Dependencies(model()).neededBy(CopyRequirements.memberServices(compose));
-    build(compose, checkAbandoned);
-    if (model().path("services").valueStream().allMatch(each -> each.has("network_mode"))) {
-      throw new UnsupportedProject(
-          allowed.omittedServices(places).stream()
-              .findFirst()
-              .map(first -> first + "; no service with a network is left")
-              .orElse(places.of("services") + ": the project has no service with a network"));
+    try {
+      build(compose, checkAbandoned);
+    } catch (UnsupportedProject refusal) {
+      throw failure(refusal);
     }
+    if (model().path("services").valueStream().allMatch(each -> each.has("network_mode"))) {
+      throw failure(
+          new UnsupportedProject(
+              allowed.omittedServices(places).stream()
+                  .findFirst()
+                  .map(first -> first + "; no service with a network is left")
+                  .orElse(places.of("services") + ": the project has no service with a network")));
+    }
+  }
+
+  /** A build can fail for reasons outside the project, so what it leaves is not invalid input. */
+  EnvironmentFailed failure(EnvironmentFailed refusal) {
+    return hasFailedBuild ? new EnvironmentFailed(String.valueOf(refusal.getMessage())) : refusal;
   }
 
   private void build(ComposePlan compose, Runnable checkAbandoned) {
@@ -76,7 +89,12 @@ final class CopyServices {
         "its image could not be built",
         some -> {
           String subject = "the image of %s to be built".formatted(String.join(", ", some));
-          Waiting.during(subject, () -> up.build(BUILD_LIMIT, some));
+          try {
+            Waiting.during(subject, () -> up.build(BUILD_LIMIT, some));
+          } catch (ComposeUp.Refused refused) {
+            hasFailedBuild |= some.size() == 1;
+            throw refused;
+          }
         });
     Map<String, String> byImage = new TreeMap<>();
     givenUp.forEach((service, reason) -> byImage.put(images.of(service), reason));

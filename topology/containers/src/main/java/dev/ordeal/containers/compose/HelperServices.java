@@ -80,6 +80,15 @@ record HelperServices(
     return helper;
   }
 
+  ObjectNode firewall() {
+    ObjectNode helper = helper(CopiedProject.FIREWALL, "network");
+    sleepForever(helper);
+    // An engine that remaps users refuses the host's network without the second setting.
+    helper.put("network_mode", "host").put("userns_mode", "host");
+    helper.putArray("cap_add").add("NET_ADMIN");
+    return helper;
+  }
+
   ObjectNode networkHelper(String service) {
     JsonNode definition = original.path("services").path(service);
     ObjectNode owner = helper(names.networkSuffix(service), "network");

@@ -2,6 +2,7 @@ package dev.ordeal.containers.compose;
 
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.inspection.Inspector;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.environment.plan.ComposePlan;
@@ -129,7 +130,7 @@ class RunningCopy implements SurveyedServices {
   }
 
   @Override
-  public UnsupportedProject refusal(Optional<String> service, String reason, String hint) {
+  public EnvironmentFailed refusal(Optional<String> service, String reason, String hint) {
     ComposePlaces places = ComposePlaces.in(compose.project());
     return new UnsupportedProject(
         service.map(name -> places.of("services", name)).orElseGet(() -> places.of("services")),

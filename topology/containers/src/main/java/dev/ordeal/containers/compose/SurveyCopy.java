@@ -119,6 +119,11 @@ public final class SurveyCopy implements AutoCloseable {
         return whileOpen(super::states);
       }
 
+      @Override
+      public EnvironmentFailed refusal(Optional<String> service, String reason, String hint) {
+        return containers.failure(super.refusal(service, reason, hint));
+      }
+
       // Any service may be a member, so each has to be readable.
       @Override
       public SortedMap<String, RunningService> inspect(Predicate<String> wanted) {

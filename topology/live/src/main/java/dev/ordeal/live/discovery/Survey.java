@@ -179,7 +179,7 @@ public final class Survey {
     return obstacles.stream().map(Obstacle::reason).distinct().map(copy::masked).toList();
   }
 
-  private UnsupportedProject refusal(String reason, Optional<String> service, String hint) {
+  private EnvironmentFailed refusal(String reason, Optional<String> service, String hint) {
     Optional<String> line = service.filter(_ -> knowsPasswords()).flatMap(copy::lastError);
     return copy.refusal(
         service,

@@ -1,7 +1,6 @@
 package dev.ordeal.live.discovery;
 
 import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.live.inspection.FoundLogins;
 import dev.ordeal.live.inspection.LoginSearch;
 import dev.ordeal.live.inspection.RunningService;
@@ -52,7 +51,7 @@ public interface SurveyedServices {
   Optional<String> lastError(String service);
 
   /** A refusal of the project, at the place of {@code service} in its files. */
-  UnsupportedProject refusal(Optional<String> service, String reason, String hint);
+  EnvironmentFailed refusal(Optional<String> service, String reason, String hint);
 
   /** Gives access to the local sockets of {@code service}. */
   HaproxyProbe.Relay relayIn(RunningService service);
