@@ -209,11 +209,11 @@ class DrillGuardsTest {
 
   @Test
   void undo_does_not_vouch_for_a_drill_that_ran_elsewhere() throws IOException {
+    String unused = folder.getFileName().toString();
     Files.writeString(
-        environment,
-        Files.readString(environment).replace("cluster: shop", "cluster: never-drilled"));
+        environment, Files.readString(environment).replace("cluster: shop", "cluster: " + unused));
     var called = Called.with("undo", environment.toString());
-    assertThat(called.output()).contains("No drill of `never-drilled` is recorded");
+    assertThat(called.output()).contains("No drill of `" + unused + "` is recorded");
     assertThat(called.exitCode()).isEqualTo(3);
   }
 

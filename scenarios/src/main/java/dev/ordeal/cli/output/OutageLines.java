@@ -1,5 +1,6 @@
 package dev.ordeal.cli.output;
 
+import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.terminal.TerminalText;
@@ -34,7 +35,8 @@ public final class OutageLines implements Consumer<Event> {
       error = operation.error().map(name -> " (last error: " + name + ")").orElse("");
     }
     switch (event) {
-      case Event.Note note when writtenNs < 0 -> print("note: " + note.words());
+      case Event.Note note when writtenNs < 0 || CoverageNotes.isUnmaskedSecret(note) ->
+          print("note: " + note.words());
       case Event.StepStarted step when step.index() == 0 ->
           print("watching: cause the failover now; Ctrl-C ends the observation");
       case Event.ClientOperation write when write.outcome() == ClientOutcome.OK -> written(write);
