@@ -11,15 +11,17 @@ import org.apache.commons.statistics.descriptive.Median;
  * last third of all readings of all nodes. The first third is ignored, because the JVM still
  * compiles then. Medians ignore the low readings of agents that were just restarted.
  *
+ * <p>Memory must also have grown from the first third to the second. A single step is no leak: the
+ * first busy failover that an agent sees enlarges it by up to 30 MiB, once.
+ *
  * @param what memory, threads or open files
  * @param unit the suffix of a number; empty for counts
  * @param second the median of the second third
  * @param last the median of the last third
  * @param most the highest reading
- * @param limit the allowed increase from {@code second} to {@code last}
  */
 public record AgentGrowth(
-    String what, String unit, double second, double last, double most, double limit) {
+    String what, String unit, double second, double last, double most, boolean isLeak) {
   /** The minimum number of rounds for a result. */
   public static final int LEAST_ROUNDS = 9;
 
@@ -38,9 +40,9 @@ public record AgentGrowth(
       return List.of();
     }
     return List.of(
-        of("memory", " MiB", rounds, use -> use.use().memoryBytes(), MEBIBYTE, MEMORY_LIMIT),
-        of("threads", "", rounds, AgentUse::threads, 1, THREADS_LIMIT),
-        of("open files", "", rounds, AgentUse::openFiles, 1, FILES_LIMIT));
+        of("memory", " MiB", rounds, use -> use.use().memoryBytes(), MEBIBYTE, MEMORY_LIMIT, true),
+        of("threads", "", rounds, AgentUse::threads, 1, THREADS_LIMIT, false),
+        of("open files", "", rounds, AgentUse::openFiles, 1, FILES_LIMIT, false));
   }
 
   private static AgentGrowth of(
@@ -49,13 +51,17 @@ public record AgentGrowth(
       List<List<AgentUse>> rounds,
       ToLongFunction<AgentUse> reading,
       double divisor,
-      double limit) {
+      double limit,
+      boolean growsInSteps) {
     int third = rounds.size() / 3;
-    double[] second = readings(rounds.subList(third, 2 * third), reading, divisor);
-    double[] last = readings(rounds.subList(2 * third, rounds.size()), reading, divisor);
-    double most = Arrays.stream(readings(rounds, reading, divisor)).max().orElse(0);
     Median median = Median.withDefaults();
-    return new AgentGrowth(what, unit, median.evaluate(second), median.evaluate(last), most, limit);
+    double first = median.evaluate(readings(rounds.subList(0, third), reading, divisor));
+    double second = median.evaluate(readings(rounds.subList(third, 2 * third), reading, divisor));
+    double last =
+        median.evaluate(readings(rounds.subList(2 * third, rounds.size()), reading, divisor));
+    double most = Arrays.stream(readings(rounds, reading, divisor)).max().orElse(0);
+    boolean isLeak = last - second > limit && (!growsInSteps || second - first > limit);
+    return new AgentGrowth(what, unit, second, last, most, isLeak);
   }
 
   private static double[] readings(
@@ -64,10 +70,5 @@ public record AgentGrowth(
         .flatMap(List::stream)
         .mapToDouble(use -> reading.applyAsLong(use) / divisor)
         .toArray();
-  }
-
-  /** Whether the growth exceeds the limit. */
-  public boolean isLeak() {
-    return last - second > limit;
   }
 }

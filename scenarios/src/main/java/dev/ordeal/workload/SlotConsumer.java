@@ -7,6 +7,7 @@ import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.language.ConsumerPlan;
+import dev.ordeal.names.Lsn;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,9 @@ final class SlotConsumer {
   /** The start of the last read, if it has found no append. */
   private Optional<Long> idleNs = Optional.empty();
 
+  /** Where the tables were last emptied. */
+  private Lsn emptied = new Lsn(0);
+
   private boolean stopped;
   private volatile boolean hasRead;
 
@@ -55,7 +59,7 @@ final class SlotConsumer {
         while (true) {
           long askedNs = recorder.nowNs();
           ChangeStream.Batch batch = stream.read(READ_LIMIT);
-          take(batch.appends(), Optional.empty());
+          take(ofThisTrial(batch), Optional.empty());
           if (batch.complete() && batch.appends().isEmpty()) {
             idleAt(askedNs);
           }
@@ -70,6 +74,20 @@ final class SlotConsumer {
         world.sleep(PAUSE_AFTER_FAILURE);
       }
     }
+  }
+
+  /** The slot may still hold rows of an earlier trial, with the same writers and numbers. */
+  private synchronized List<ChangeStream.Append> ofThisTrial(ChangeStream.Batch batch) {
+    batch
+        .emptied()
+        .filter(position -> position.compareTo(emptied) > 0)
+        .ifPresent(position -> {
+          emptied = position;
+          received.clear();
+        });
+    return batch.end().filter(end -> end.compareTo(emptied) < 0).isPresent()
+        ? List.of()
+        : batch.appends();
   }
 
   private synchronized void take(List<ChangeStream.Append> appends, Optional<String> error) {

@@ -63,4 +63,9 @@ final class AgentGrowthTest {
     assertThat(growth(AgentGrowth.LEAST_ROUNDS - 1, i -> 90 + 20 * i, i -> 25, i -> 60)).isEmpty();
     assertThat(growth(AgentGrowth.LEAST_ROUNDS, i -> 90, i -> 25, i -> 60)).hasSize(3);
   }
+
+  @Test
+  void a_single_step_of_memory_is_not_a_leak() {
+    assertThat(leaks(growth(10, i -> i < 6 ? 99 : 128, i -> 25, i -> 60))).isEmpty();
+  }
 }

@@ -22,7 +22,8 @@ record JdbcChangeStream(Connection connection, String slot) implements ChangeStr
           + " from pg_logical_slot_peek_changes(?, null, "
           + MOST_ROWS
           + ") with ordinality"
-          + " where data like 'COMMIT%' or data like 'table %append: INSERT:%'";
+          + " where data like 'COMMIT%' or data like 'table %append: INSERT:%'"
+          + " or data like 'table %append, %probe: TRUNCATE:%'";
   private static final Pattern APPEND =
       Pattern.compile("writer\\[text]:'([^']*)' number\\[bigint]:(\\d+)");
 
@@ -38,6 +39,7 @@ record JdbcChangeStream(Connection connection, String slot) implements ChangeStr
   public Batch read(Duration limit) throws SessionFailure {
     List<Append> appends = new ArrayList<>();
     Optional<Lsn> end = Optional.empty();
+    Optional<Lsn> emptied = Optional.empty();
     long decoded = 0;
     try (var _ = JdbcDeadlines.after(limit, connection);
         PreparedStatement statement = connection.prepareStatement(READ)) {
@@ -48,6 +50,9 @@ record JdbcChangeStream(Connection connection, String slot) implements ChangeStr
           Matcher row = APPEND.matcher(rows.getString(2));
           if (row.find()) {
             appends.add(new ChangeStream.Append(row.group(1), Long.parseLong(row.group(2))));
+          } else if (rows.getString(2).contains(": TRUNCATE:")) {
+            appends.clear();
+            emptied = Optional.of(Lsn.parse(rows.getString(1)));
           } else {
             end = Optional.of(Lsn.parse(rows.getString(1)));
           }
@@ -56,7 +61,7 @@ record JdbcChangeStream(Connection connection, String slot) implements ChangeStr
     } catch (SQLException e) {
       throw failure(e);
     }
-    return new Batch(appends, end, decoded < MOST_ROWS);
+    return new Batch(appends, end, decoded < MOST_ROWS, emptied);
   }
 
   @Override

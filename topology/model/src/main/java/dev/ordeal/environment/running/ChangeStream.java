@@ -15,8 +15,9 @@ public interface ChangeStream extends AutoCloseable {
    *
    * @param end the WAL position after the last transaction; empty if there was none
    * @param complete false if the size of a batch has ended it before the end of the WAL
+   * @param emptied where the tables were emptied for a trial; {@code appends} are the later ones
    */
-  record Batch(List<Append> appends, Optional<Lsn> end, boolean complete) {}
+  record Batch(List<Append> appends, Optional<Lsn> end, boolean complete, Optional<Lsn> emptied) {}
 
   /** The next changes that have not been confirmed. */
   Batch read(Duration limit) throws SessionFailure;

@@ -103,7 +103,7 @@ public final class SimulatedLogicalSlots {
         appends.add(new ChangeStream.Append(writer, number));
       }
     }
-    return new QueryResult.Changes(new ChangeStream.Batch(appends, end, true));
+    return new QueryResult.Changes(new ChangeStream.Batch(appends, end, true, Optional.empty()));
   }
 
   /** Their rows in {@code pg_replication_slots}. */
