@@ -1,4 +1,4 @@
-/* The protocol of ../FAST-FAILOVER.md. Property: once a standby has been promoted, the old primary has
+/* The protocol of docs/agent/fast-failover.md. Property: once a standby has been promoted, the old primary has
  * acknowledged no commit that this standby lacks, and never will.
  *
  * The old primary stays alive throughout, and standbys may suspect it at any time. Messages and requests to

@@ -1,4 +1,4 @@
-/* Synchronous and quorum mode as in ../SYNCHRONOUS.md, from the promotion of a standby on. Synchronous
+/* Synchronous and quorum mode as in docs/agent/synchronous.md, from the promotion of a standby on. Synchronous
  * mode is the case in which commits wait for all names. Properties: the server acknowledges nothing
  * unless it is the leader, and every standby that could win an election has all acknowledged commits.
  * With -Dstrict, the key also keeps a possible winner once it has one. With -Dpatroni, standby 2

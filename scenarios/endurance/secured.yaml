@@ -1,4 +1,4 @@
-# As three-nodes, with TLS and accounts, for the comparison in reports/FIGURES.md.
+# As three-nodes, with TLS and accounts, for the comparison in docs/figures.md.
 nodes: 3
 replication:
   mode: asynchronous

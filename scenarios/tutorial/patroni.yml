@@ -1,4 +1,4 @@
-# The cluster of ../TUTORIAL.md.
+# The cluster of docs/tutorial.md.
 scope: shop
 name: db1
 restapi:

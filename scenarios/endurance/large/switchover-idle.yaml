@@ -1,5 +1,5 @@
 scenario: a switchover with 2 GB of data, while idle
-about: A measurement for reports/FIGURES.md.
+about: A measurement for docs/figures.md.
 environment: { based-on: three-nodes-synchronous, storage: block, disk: 6GB, data: { size: 2GB } }
 workload: { writes: 50/s }
 warm-up: 3s

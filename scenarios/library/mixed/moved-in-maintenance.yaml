@@ -7,7 +7,7 @@ incident: https://github.com/patroni/patroni/issues/1117
 environment:
   based-on: three-nodes
   agent: { kind: patroni }
-  # What reference-agent/MOVING.md advises: HAProxy's inter 3s fall 5.
+  # What docs/agent/migration.md advises: HAProxy's inter 3s fall 5.
   proxy: { check-interval: 3s, interval-while-changing: 3s, fall: 5 }
 workload: { writes: 100/s, reads: 50/s, long-sessions: 4 }
 steps:

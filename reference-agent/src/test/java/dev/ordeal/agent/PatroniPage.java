@@ -10,7 +10,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The table of {@code PATRONI.md}: Patroni's features, and how the reference agent supports them.
+ * The table of {@code docs/agent/patroni.md}: Patroni's features, and how the reference agent
+ * supports them.
  */
 public final class PatroniPage {
   private static final Pattern ROW =
@@ -49,7 +50,7 @@ public final class PatroniPage {
 
   private static String text() {
     try {
-      return Files.readString(Path.of("PATRONI.md"));
+      return Files.readString(Path.of("../docs/agent/patroni.md"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

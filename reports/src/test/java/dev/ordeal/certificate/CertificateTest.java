@@ -310,7 +310,7 @@ class CertificateTest {
 
   @Test
   void the_manual_shows_the_lines_that_the_page_shows() throws Exception {
-    Path manual = Path.of(System.getProperty("ordeal.home"), "reports/CERTIFICATES.md");
+    Path manual = Path.of(System.getProperty("ordeal.home"), "docs/certificates.md");
     try (var lines = CertificatePage.class.getResourceAsStream("verify.py")) {
       assertThat(Files.readString(manual))
           .contains(new String(Objects.requireNonNull(lines).readAllBytes(), UTF_8));

@@ -97,9 +97,9 @@ class DocumentsTest {
   @Test
   void a_link_to_nothing_and_an_option_that_does_not_exist_are_found() throws IOException {
     Path readme = HOME.resolve("README.md");
-    assertThat(leadsSomewhere(readme, "scenarios/README.md")).isTrue();
-    assertThat(leadsSomewhere(readme, "scenarios/README.md#no-such-heading")).isFalse();
-    assertThat(leadsSomewhere(readme, "scenarios/NOTHING.md")).isFalse();
+    assertThat(leadsSomewhere(readme, "docs/scenarios.md")).isTrue();
+    assertThat(leadsSomewhere(readme, "docs/scenarios.md#no-such-heading")).isFalse();
+    assertThat(leadsSomewhere(readme, "docs/nothing.md")).isFalse();
     assertThat(catchThrowable(() -> parse("run scenarios/library/server-crashes.yaml --sed 4")))
         .isInstanceOf(ParameterException.class);
   }
@@ -214,7 +214,15 @@ class DocumentsTest {
   private static List<Path> documents() throws IOException {
     List<Path> found = new ArrayList<>();
     for (String folder :
-        List.of("", "docker", "reference-agent", "reports", "scenarios", "topology")) {
+        List.of(
+            "",
+            "docs",
+            "docs/agent",
+            "docker",
+            "reference-agent",
+            "reports",
+            "scenarios",
+            "topology")) {
       try (Stream<Path> files = Files.list(HOME.resolve(folder))) {
         files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(found::add);
       }

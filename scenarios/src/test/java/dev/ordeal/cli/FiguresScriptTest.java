@@ -26,7 +26,7 @@ class FiguresScriptTest {
         Path.of(System.getProperty("ordeal.home"), SCRIPT), home.resolve(SCRIPT), COPY_ATTRIBUTES);
     Files.writeString(home.resolve(".gitignore"), "target\ncalls\noutput\nengine\n");
     Files.writeString(
-        Files.createDirectory(home.resolve("reports")).resolve("FIGURES.md"),
+        Files.createDirectory(home.resolve("docs")).resolve("figures.md"),
         """
         ## A broken promise
         ```sh
@@ -61,7 +61,7 @@ class FiguresScriptTest {
 
   @Test
   void an_inconclusive_result_is_reported_and_not_retried() throws Exception {
-    run(0, "sed -i 's/exit 4/exit 3/' reports/FIGURES.md && " + COMMIT);
+    run(0, "sed -i 's/exit 4/exit 3/' docs/figures.md && " + COMMIT);
     run(3, SCRIPT);
     assertThat(run(3, "touch engine; " + SCRIPT)).containsPattern("inconclusive: .*stores-1");
   }

@@ -28,7 +28,7 @@ class TutorialIT {
     Path output = folder.resolve("output");
     List<String> blocks =
         Pattern.compile("(?ms)^```sh\n(.*?)^```$")
-            .matcher(Files.readString(HOME.resolve("scenarios/TUTORIAL.md")))
+            .matcher(Files.readString(HOME.resolve("docs/tutorial.md")))
             .results()
             .map(block -> block.group(1))
             .toList();

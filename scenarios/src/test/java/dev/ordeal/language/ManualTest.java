@@ -30,20 +30,20 @@ import org.junit.jupiter.api.TestFactory;
  * Every example of the manual can be read, and no word of the languages is missing in it.
  *
  * <p>An example that is neither a whole scenario nor an environment is put into the first example
- * of {@code scenarios/README.md}, as that page says: a list is its steps, keys replace those of the
+ * of {@code docs/scenarios.md}, as that page says: a list is its steps, keys replace those of the
  * same name.
  */
 class ManualTest {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
-  private static final Path SCENARIOS = HOME.resolve("scenarios/README.md");
-  private static final Path ENVIRONMENTS = HOME.resolve("topology/README.md");
-  private static final Path COPIES = HOME.resolve("topology/OWN-ENVIRONMENT.md");
-  private static final Path STORES = HOME.resolve("topology/STORES.md");
+  private static final Path SCENARIOS = HOME.resolve("docs/scenarios.md");
+  private static final Path ENVIRONMENTS = HOME.resolve("docs/environments.md");
+  private static final Path COPIES = HOME.resolve("docs/compose.md");
+  private static final Path STORES = HOME.resolve("docs/stores.md");
 
-  private static final Path PRODUCTION = HOME.resolve("topology/PRODUCTION.md");
-  private static final Path DRILLS = HOME.resolve("scenarios/DRILLS.md");
-  private static final Path BUSY = HOME.resolve("topology/BUSY.md");
-  private static final Path APPLICATIONS = HOME.resolve("scenarios/APPLICATIONS.md");
+  private static final Path PRODUCTION = HOME.resolve("docs/production.md");
+  private static final Path DRILLS = HOME.resolve("docs/drills.md");
+  private static final Path BUSY = HOME.resolve("docs/busy-database.md");
+  private static final Path APPLICATIONS = HOME.resolve("docs/applications.md");
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
   private static final Pattern CODE = Pattern.compile("(?ms)^```yaml\n.*?^```$|`[^`\n]+`");
   private static final Pattern PROMISE = Pattern.compile("(?m)^\\| `([a-z-]+)` \\| (`[^|]+`) \\|");

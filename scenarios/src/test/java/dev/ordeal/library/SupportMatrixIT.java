@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 class SupportMatrixIT {
   private static final Path MANUAL =
-      Path.of(System.getProperty("ordeal.home"), "topology/PRODUCTION.md");
+      Path.of(System.getProperty("ordeal.home"), "docs/production.md");
   private static final String HEADER =
       "| PostgreSQL | reference agent | Patroni |\n| --- | --- | --- |\n";
 

@@ -74,7 +74,7 @@ class PackagesIT {
 
   /** The first three cells of each row. */
   private static List<List<String>> documentedDifferences() throws Exception {
-    return Files.readAllLines(AGENT.resolve("PATRONI.md")).stream()
+    return Files.readAllLines(Home.folder().resolve("docs/agent/patroni.md")).stream()
         .dropWhile(line -> !line.startsWith("| outcome |"))
         .skip(2)
         .takeWhile(line -> line.startsWith("|"))

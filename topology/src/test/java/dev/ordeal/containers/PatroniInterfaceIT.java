@@ -19,8 +19,8 @@ import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * {@code PATRONI.md} of the reference agent names all that the installed Patroni package knows, and
- * nothing else.
+ * {@code docs/agent/patroni.md} names all that the installed Patroni package knows, and nothing
+ * else.
  */
 @Tag("container")
 class PatroniInterfaceIT {
@@ -69,7 +69,7 @@ class PatroniInterfaceIT {
 
   private static List<String> page() throws IOException {
     List<String> names = new ArrayList<>();
-    String text = Files.readString(Path.of("..", "reference-agent", "PATRONI.md"));
+    String text = Files.readString(Path.of("..", "docs", "agent", "patroni.md"));
     for (MatchResult row : ROW.matcher(text).results().toList()) {
       String of = row.group(2) == null ? "" : row.group(2);
       String between = row.group(1).equals("option") ? " " : "";

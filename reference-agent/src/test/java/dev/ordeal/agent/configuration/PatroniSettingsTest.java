@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The agent knows every setting that {@code PATRONI.md} lists as supported. */
+/** The agent knows every setting that {@code docs/agent/patroni.md} lists as supported. */
 class PatroniSettingsTest {
   @Test
   void every_setting_of_the_page_may_stand_in_a_file() {

@@ -6,7 +6,7 @@ import dev.ordeal.agent.PatroniPage;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The REST API serves exactly the routes that {@code PATRONI.md} lists. */
+/** The REST API serves exactly the routes that {@code docs/agent/patroni.md} lists. */
 class PatroniRoutesTest {
   private static final int UNSUPPORTED = 501;
 
