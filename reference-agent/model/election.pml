@@ -41,7 +41,7 @@ bool stale;
 #define COVERS(c, w) (timeline[c] > timeline[w] || \
   (timeline[c] == timeline[w] && SIZE(wal[c]) >= SIZE(wal[w])))
 #endif
-#define FOLLOWS(c, w, heard) (IN(heard, w) && timeline[c] == timeline[w] && SIZE(wal[c]) >= SIZE(wal[w]))
+#define FOLLOWS(c, w, heard) (IN(heard, w) && COVERS(c, w))
 
 /* ---- of one election; cleared afterwards, to keep the number of states small */
 Keys known, blank;
@@ -86,12 +86,16 @@ inline judge(c, heard) {
 }
 
 #define CLEAR COPY(known, blank); i = 0; newest = 0; doubt = 0; wins = 0; some = 0
-#define ELECT(c, heard) \
+#define ELECT(c, heard) WIN(c, heard, true) WIN(c, heard, false)
+
+/* The winner claims a timeline, and may fail before it has begun it. */
+#define WIN(c, heard, begins) \
   :: d_step { primary == NONE && writes < WRITES -> judge(c, heard); \
        if \
        :: wins && (doubt || !stale) -> assert(HAS_ALL(c)); \
           store.epoch = (doubt -> MAX(store.epoch, known.epoch) + 1 : store.epoch); stale = false; \
-          WRITE(c, NONE); store.claim = newest + 1; timeline[c] = store.claim; primary = c; COPY(record[c], store) \
+          WRITE(c, NONE); store.claim = newest + 1; COPY(record[c], store); \
+          if :: begins -> timeline[c] = store.claim; primary = c :: else fi \
        :: else \
        fi; CLEAR }
 

@@ -55,7 +55,8 @@ final class MemberLink {
     this.world = world;
     this.member = member;
     this.cluster = cluster;
-    this.failure = new MemberFailure(UNREACHABLE, member + ": not connected yet");
+    this.failure =
+        new MemberFailure(UNREACHABLE, member + ": not connected yet" + SingleAttempt.HINT);
   }
 
   ZooKeeperApi member() {

@@ -99,6 +99,29 @@ public interface SynchronousContract extends ServerFixture {
   }
 
   @Test
+  default void a_standby_that_changes_its_names_acknowledges_nothing_alone_in_between() {
+    at(place -> {
+      Node one = Cluster.primary(place);
+      Node two = place.two();
+      Cluster.replica(place, two, one);
+      two.postgres().inspect();
+      two.postgres()
+          .configure(Settings.with(place.settings(), new TreeMap<>(), SynchronousMode.ON));
+      names(place, two, "one");
+
+      two.postgres().setSynchronousNames("three");
+      assertThat(effectiveAt(two)).isPresent();
+      one.kill();
+      two.postgres().promote(2);
+
+      Mailbox<Commit> commit = writing(place, two, 1);
+      assertThat(commit.take(SECOND)).isEmpty();
+      Cluster.replica(place, place.three(), two);
+      assertThat(commit.take(LIMIT)).contains(Commit.ACKNOWLEDGED);
+    });
+  }
+
+  @Test
   default void a_standby_that_was_started_with_names_has_them_in_effect_at_once() {
     at(place -> {
       Node one = Cluster.primary(place);

@@ -35,7 +35,7 @@ public final class CatchUp {
   private static boolean continuesMyWal(Observation seen, PeerAnswer answer) {
     Server.Wal mine = seen.server().wal();
     boolean isSameBranch =
-        answer.timeline().equals(mine.timeline()) || Votes.isCurrent(seen, answer.timeline());
+        answer.timeline().equals(mine.timeline()) || Votes.isOfLeader(seen, answer.timeline());
     return isSameBranch
         && mine.position().isPresent()
         && Precedence.compareWal(seen, answer) > 0

@@ -164,9 +164,9 @@ public final class Votes {
   }
 
   /**
-   * Timelines are compared first. The server that began the cluster's timeline had every earlier
-   * commit, so WAL that is left over on an older one does not count. A timeline that was begun
-   * manually shows nothing of the kind.
+   * Timelines are compared first. A leader had every earlier commit when it began its timeline, so
+   * WAL that is left over on an older one does not count. A timeline that was begun manually shows
+   * nothing of the kind. WAL that is not replayed may be of any timeline up to the newest.
    */
   private static boolean supports(Observation seen, Voter voter, Voter candidate) {
     if (voter.position().isEmpty() || candidate.position().isEmpty()) {
@@ -181,15 +181,23 @@ public final class Votes {
     }
     int order = candidate.timeline().get().compareTo(voter.timeline().get());
     if (order > 0) {
-      return isCurrent(seen, candidate.timeline()) && (isNotAhead || !voter.unreplayedWal());
+      return voter.unreplayedWal()
+          ? isNotAhead && isCurrent(seen, candidate.timeline())
+          : isOfLeader(seen, candidate.timeline());
     }
     return isNotAhead && (order == 0 || ManualPromotion.isOn(seen, voter.timeline()));
   }
 
   /** Whether {@code timeline} is the newest that was claimed, or the last in the history. */
-  static boolean isCurrent(Observation seen, Optional<Integer> timeline) {
+  private static boolean isCurrent(Observation seen, Optional<Integer> timeline) {
     return timeline
         .filter(it -> it == seen.newestTimeline() || it == seen.store().timeline())
         .isPresent();
+  }
+
+  /** Whether a leader has begun {@code timeline}, even if a successor has claimed a later one. */
+  static boolean isOfLeader(Observation seen, Optional<Integer> timeline) {
+    return isCurrent(seen, timeline)
+        || timeline.filter(seen.record().claims()::contains).isPresent();
   }
 }

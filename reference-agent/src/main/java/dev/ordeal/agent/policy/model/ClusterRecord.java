@@ -1,6 +1,8 @@
 package dev.ordeal.agent.policy.model;
 
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,6 +16,7 @@ import java.util.stream.Stream;
  * @param systemIdentifier of the cluster that it describes
  * @param epoch in which the revisions are valid
  * @param timeline the newest one that was claimed or begun
+ * @param claims the last timelines that leaders have claimed, whether or not they have begun them
  * @param leader the last holder of the leader key
  * @param configuration revision of the key {@code config}
  * @param sync the last valid value of that key
@@ -23,14 +26,25 @@ public record ClusterRecord(
     Optional<String> systemIdentifier,
     long epoch,
     int timeline,
+    List<Integer> claims,
     Optional<Leader> leader,
     long configuration,
     SyncState sync,
     SortedMap<String, Address> members) {
 
+  /** Bounds the size of the record. A node on the timeline of an older claim gets fewer votes. */
+  private static final int CLAIMS_KEPT = 16;
+
   public static final ClusterRecord NONE =
       new ClusterRecord(
-          Optional.empty(), 0, 0, Optional.empty(), 0, SyncState.ABSENT, new TreeMap<>());
+          Optional.empty(),
+          0,
+          0,
+          List.of(),
+          Optional.empty(),
+          0,
+          SyncState.ABSENT,
+          new TreeMap<>());
 
   /** A value of the leader key, and its revision. */
   public record Leader(String name, long revision) {}
@@ -39,6 +53,13 @@ public record ClusterRecord(
   public record Address(String apiUrl, String connectUrl) {}
 
   public ClusterRecord {
+    claims =
+        claims.stream()
+            .filter(claim -> claim > 0)
+            .distinct()
+            .sorted(Comparator.reverseOrder())
+            .limit(CLAIMS_KEPT)
+            .toList();
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
   }
 
@@ -55,9 +76,8 @@ public record ClusterRecord(
     if (!seen.storeReachable() || !known.mayDescribe(store.systemIdentifier())) {
       return known;
     }
-    int timeline = Math.max(store.timeline(), store.timelines().claim().timeline());
     return (known.isAheadOf(store) ? known : known.inEpoch(store.epoch().number()).updatedBy(seen))
-        .with(cluster, timeline);
+        .withTimelines(cluster, store);
   }
 
   /** Whether the store has gone back to an earlier state, or has been replaced. */
@@ -127,6 +147,7 @@ public record ClusterRecord(
         systemIdentifier,
         epoch,
         timeline,
+        claims,
         store.leader().map(key -> new Leader(key.name(), key.modRevision())).or(() -> leader),
         Math.max(configuration, store.configuration().revision()),
         newest,
@@ -147,6 +168,7 @@ public record ClusterRecord(
         systemIdentifier.or(() -> other.systemIdentifier),
         newest,
         Math.max(timeline, other.timeline),
+        Stream.concat(claims.stream(), other.claims.stream()).toList(),
         byLeader.leader,
         Math.max(mine.configuration, its.configuration),
         its.sync.revision() > mine.sync.revision() ? its.sync : mine.sync,
@@ -165,17 +187,20 @@ public record ClusterRecord(
             systemIdentifier,
             number,
             timeline,
+            claims,
             leader.map(last -> new Leader(last.name(), 0)),
             0,
             sync.over(SyncState.ABSENT),
             members);
   }
 
-  private ClusterRecord with(Optional<String> cluster, int newTimeline) {
+  private ClusterRecord withTimelines(Optional<String> cluster, StoreView store) {
+    int claim = store.timelines().claim().timeline();
     return new ClusterRecord(
         cluster.or(() -> systemIdentifier),
         epoch,
-        Math.max(timeline, newTimeline),
+        Math.max(timeline, Math.max(store.timeline(), claim)),
+        Stream.concat(claims.stream(), Stream.of(claim)).toList(),
         leader,
         configuration,
         sync,

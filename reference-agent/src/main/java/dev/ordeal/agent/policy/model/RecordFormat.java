@@ -24,6 +24,7 @@ public final class RecordFormat {
     record.systemIdentifier().ifPresent(id -> value.put("system_identifier", id));
     value.put("epoch", record.epoch());
     value.put("timeline", record.timeline());
+    value.put("claims", record.claims());
     record
         .leader()
         .ifPresent(leader -> {
@@ -74,6 +75,11 @@ public final class RecordFormat {
         text(value, "system_identifier"),
         number(value, "epoch"),
         (int) number(value, "timeline"),
+        value.get("claims") instanceof List<?> claims
+            ? claims.stream()
+                .map(claim -> claim instanceof Number number ? number.intValue() : 0)
+                .toList()
+            : List.of(),
         text(value, "leader")
             .map(name -> new ClusterRecord.Leader(name, number(value, "leader_revision"))),
         number(value, "config_revision"),

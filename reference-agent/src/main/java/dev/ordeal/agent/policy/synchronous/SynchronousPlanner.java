@@ -104,13 +104,20 @@ final class SynchronousPlanner {
     sync.leader().ifPresent(holders::add);
     holders.removeIf(seen.me()::equalsIgnoreCase);
     List<Member> expected = ExpectedStandbys.members(seen);
+    Quorum next =
+        seen.memory()
+            .synchronous()
+            .pending(seen.server())
+            .map(names -> withNames(seen, names))
+            .orElse(now);
+    Step.Key forNext = now.withKey(holders, sync.quorum()).keyForBoth(next.names(), next.count());
     Step.Key key =
-        now.withKey(holders, sync.quorum())
+        next.withKey(forNext.voters(), forNext.quorum())
             .keyForBoth(namesOf(expected), SynchronousNames.of(seen.settings(), expected).count());
     boolean waits =
         now.waitsForNames()
-            && seen.server().replication().namesEffectiveAt().isPresent()
-            && seen.memory().synchronous().pending(seen.server()).isEmpty();
+            && next.waitsForNames()
+            && seen.server().replication().namesEffectiveAt().isPresent();
     boolean understood =
         seen.store().members().values().stream().allMatch(Member::marksName)
             && seen.memory().synchronous().marking().containsAll(key.voters());
@@ -125,8 +132,12 @@ final class SynchronousPlanner {
 
   /** The key and the server's parameter, in terms of members. */
   static Quorum present(Observation seen) {
+    return withNames(seen, seen.server().replication().synchronousNames());
+  }
+
+  private static Quorum withNames(Observation seen, String parameter) {
     SyncState sync = seen.store().sync();
-    SynchronousNames names = SynchronousNames.parse(seen.server().replication().synchronousNames());
+    SynchronousNames names = SynchronousNames.parse(parameter);
     return new Quorum(
         members(seen, sync.standbys().stream()),
         sync.quorum(),

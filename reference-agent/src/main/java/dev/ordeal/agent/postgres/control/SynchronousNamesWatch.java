@@ -46,8 +46,9 @@ final class SynchronousNamesWatch {
 
   /**
    * The WAL position after which all commits wait according to the names in {@code answer}. On a
-   * standby, where it applies from a promotion on, the end of its WAL. Empty until the processes
-   * have been seen to reload. Does not block.
+   * standby, where it applies from a promotion on, the end of its WAL; the names may then also be
+   * those that were written last. Empty until the processes have been seen to reload. Does not
+   * block.
    *
    * @param asked when the query for {@code answer} began
    */
@@ -68,6 +69,10 @@ final class SynchronousNamesWatch {
             position = Optional.empty();
           });
     }
+    if (loaded.filter(known -> keepsWaiting(known, version, answer, asked)).isPresent()) {
+      watch(version);
+      return answer.position();
+    }
     Optional<Loaded> current = loaded.filter(known -> known.version.equals(version));
     if (!version.names.are(answer.names())) {
       if (current.isPresent()) {
@@ -84,6 +89,23 @@ final class SynchronousNamesWatch {
     }
     position = position.or(answer::location);
     return position.or(answer::position);
+  }
+
+  /**
+   * Whether a standby is between two values that both make commits wait. It need not have reloaded:
+   * the checkpointer only publishes whether the parameter is empty, and the WAL senders of a
+   * standby confirm no commit until they have read the file again.
+   */
+  private static boolean keepsWaiting(
+      Loaded known, Version now, ServerAnswer answer, Moment asked) {
+    NamesInFile before = known.version.names;
+    return answer.recovery().isPresent()
+        && known.by.isBefore(asked)
+        && known.version.starts == now.starts
+        && now.names.complete()
+        && now.names.changes() == before.changes() + 1
+        && now.names.neverEmptySince(before)
+        && (now.names.are(answer.names()) || before.are(answer.names()));
   }
 
   private Version version() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.util.Map;
 import java.util.Optional;
@@ -94,5 +95,27 @@ class VotesTest {
                     .failoverRequest(Optional.empty(), Optional.of("node3"))
                     .answersWithoutPosition("node3")))
         .isTrue();
+  }
+
+  @Test
+  void a_timeline_that_a_leader_has_begun_counts_after_a_later_one_was_claimed() {
+    Seen manual = onTimeline2(false).claimed(3, 20);
+    assertThat(Votes.objection(manual.now())).as("no leader has claimed timeline 2").isPresent();
+
+    assertThat(Votes.objection(afterBothClaims(onTimeline2(false)).now())).isEmpty();
+    assertThat(Votes.objection(afterBothClaims(onTimeline2(true)).now()))
+        .as("the voter may have WAL of timeline 3")
+        .isPresent();
+  }
+
+  private static Seen onTimeline2(boolean unreplayedWal) {
+    return election(unreplayedWal)
+        .published("node3", Map.of("replay_lsn", 1000, "receive_lsn", 1000))
+        .timeline(2)
+        .at(2000);
+  }
+
+  private static Seen afterBothClaims(Seen seen) {
+    return seen.record(ClusterRecord.after(seen.claimed(2, 10).now())).claimed(3, 20);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.Seen;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -16,6 +17,7 @@ class ClusterRecordTest {
         Optional.of(cluster),
         epoch,
         4,
+        List.of(),
         Optional.of(new ClusterRecord.Leader(leader, revision)),
         1,
         SyncState.of(leader, Set.of("node1"), 0, revision),

@@ -13,6 +13,7 @@ import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,6 +26,7 @@ class RestoredLeaderKeyTest {
           Optional.of("71"),
           0,
           1,
+          List.of(),
           Optional.of(new ClusterRecord.Leader("node2", 1_000_000)),
           1,
           SyncState.ABSENT,

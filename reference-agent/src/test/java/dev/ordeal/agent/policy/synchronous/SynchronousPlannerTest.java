@@ -135,6 +135,13 @@ class SynchronousPlannerTest {
   }
 
   @Test
+  void the_key_at_a_promotion_covers_names_that_are_written_but_not_loaded() {
+    String none = SynchronousNames.NO_STANDBY.toString();
+    assertThat(beforePromotion(successor().namesWritten(none))).isEqualTo(key(1, "node2", "node3"));
+    assertThat(beforePromotion(successor().namesWritten(""))).isEqualTo(key(0));
+  }
+
+  @Test
   void long_names_stay_distinct_within_the_limit_of_postgresql() {
     String name = "n".repeat(62);
     assertThat(StandbyName.marked(name + "1"))

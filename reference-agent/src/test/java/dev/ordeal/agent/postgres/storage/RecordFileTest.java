@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.SyncState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,19 +16,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RecordFileTest {
-  private static final ClusterRecord SAMPLE =
-      new ClusterRecord(
-          Optional.of("71"),
-          2,
-          5,
-          Optional.of(new ClusterRecord.Leader("node2", 40)),
-          7,
-          SyncState.of("node2", Set.of("node1", "node3"), 1, 44),
-          new TreeMap<>(
-              Map.of(
-                  "node1",
-                  new ClusterRecord.Address(
-                      "http://node1:8008/patroni", "postgres://node1:5432/postgres"))));
+  private static final ClusterRecord SAMPLE = sample(List.of(5, 3));
+
+  private static ClusterRecord sample(List<Integer> claims) {
+    return new ClusterRecord(
+        Optional.of("71"),
+        2,
+        5,
+        claims,
+        Optional.of(new ClusterRecord.Leader("node2", 40)),
+        7,
+        SyncState.of("node2", Set.of("node1", "node3"), 1, 44),
+        new TreeMap<>(
+            Map.of(
+                "node1",
+                new ClusterRecord.Address(
+                    "http://node1:8008/patroni", "postgres://node1:5432/postgres"))));
+  }
 
   @TempDir Path folder;
 
@@ -35,7 +40,7 @@ class RecordFileTest {
   @Test
   void format_1_is_read() {
     Path data = Path.of("src/test/resources/formats/cluster-record-1/data");
-    assertThat(RecordFile.beside(data, "main").read()).contains(SAMPLE);
+    assertThat(RecordFile.beside(data, "main").read()).contains(sample(List.of()));
   }
 
   @Test
