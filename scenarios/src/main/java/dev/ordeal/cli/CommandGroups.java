@@ -39,20 +39,16 @@ final class CommandGroups {
   private static final List<Group> GROUPS =
       List.of(
           new Group(
-              "Test your cluster",
-              List.of(
-                  AssessCommand.class,
-                  ObserveCommand.class,
-                  AdoptCommand.class,
-                  UndoCommand.class)),
-          new Group(
-              "Run scenarios",
+              "Main commands",
               List.of(
                   RunCommand.class,
-                  TrialsCommand.class,
-                  CompareCommand.class,
-                  CertifyCommand.class,
-                  MergeCommand.class)),
+                  AssessCommand.class,
+                  ObserveCommand.class,
+                  CertifyCommand.class)),
+          new Group("Test your own cluster", List.of(AdoptCommand.class, UndoCommand.class)),
+          new Group(
+              "Repeat and compare",
+              List.of(TrialsCommand.class, CompareCommand.class, MergeCommand.class)),
           new Group(
               "Search for failures",
               List.of(

@@ -107,6 +107,13 @@ class OrdealTest {
   }
 
   @Test
+  void help_lists_the_main_commands_first() {
+    assertThat(Called.with("--help").output().lines().filter(line -> line.matches("  [a-z]+ .*")))
+        .extracting(line -> line.strip().split(" ")[0])
+        .startsWith("run", "assess", "observe", "certify");
+  }
+
+  @Test
   void a_command_prints_the_version_too() {
     assertThat(Called.with("run", "--version").output())
         .startsWith("ordeal ")
