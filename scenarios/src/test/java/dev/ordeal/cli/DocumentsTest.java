@@ -25,7 +25,7 @@ class DocumentsTest {
   private static final Pattern FENCE = Pattern.compile("(?ms)^```.*?^```$");
   private static final Pattern LINK = Pattern.compile("\\[[^\\]]+]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
-  private static final Pattern CALL = Pattern.compile("(?m)(?:^|`)\\./ordeal ([^`#|\\n]+)");
+  private static final Pattern CALL = Pattern.compile("(?m)(?:^|^\\$ |`)\\./ordeal ([^`#|>\\n]+)");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$|`[^`\\n]+`");
   private static final Pattern JAVA_NAME =

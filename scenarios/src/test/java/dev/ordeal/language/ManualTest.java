@@ -179,7 +179,7 @@ class ManualTest {
   }
 
   private static String completed(String example) throws IOException {
-    if (example.startsWith("scenario:")) {
+    if (example.lines().anyMatch(line -> line.startsWith("scenario:"))) {
       return example;
     }
     String keys = example.startsWith("- ") ? SECURED + "steps:\n" + example : example;
