@@ -11,8 +11,8 @@ import org.apache.commons.statistics.descriptive.Median;
  * last third of all readings of all nodes. The first third is ignored, because the JVM still
  * compiles then. Medians ignore the low readings of agents that were just restarted.
  *
- * <p>Memory must also have grown from the first third to the second. A single step is no leak: the
- * first busy failover that an agent sees enlarges it by up to 30 MiB, once.
+ * <p>The first busy failover that an agent sees enlarges its memory by up to 30 MiB, once. That
+ * much is no leak, unless memory has also grown from the first third to the second.
  *
  * @param what memory, threads or open files
  * @param unit the suffix of a number; empty for counts
@@ -27,6 +27,7 @@ public record AgentGrowth(
 
   private static final double MEBIBYTE = 1 << 20;
   private static final int MEMORY_LIMIT = 8;
+  private static final int MEMORY_STEP = 30;
   private static final int THREADS_LIMIT = 8;
   private static final int FILES_LIMIT = 16;
 
@@ -40,9 +41,16 @@ public record AgentGrowth(
       return List.of();
     }
     return List.of(
-        of("memory", " MiB", rounds, use -> use.use().memoryBytes(), MEBIBYTE, MEMORY_LIMIT, true),
-        of("threads", "", rounds, AgentUse::threads, 1, THREADS_LIMIT, false),
-        of("open files", "", rounds, AgentUse::openFiles, 1, FILES_LIMIT, false));
+        of(
+            "memory",
+            " MiB",
+            rounds,
+            use -> use.use().memoryBytes(),
+            MEBIBYTE,
+            MEMORY_LIMIT,
+            MEMORY_STEP),
+        of("threads", "", rounds, AgentUse::threads, 1, THREADS_LIMIT, 0),
+        of("open files", "", rounds, AgentUse::openFiles, 1, FILES_LIMIT, 0));
   }
 
   private static AgentGrowth of(
@@ -52,7 +60,7 @@ public record AgentGrowth(
       ToLongFunction<AgentUse> reading,
       double divisor,
       double limit,
-      boolean growsInSteps) {
+      double singleStep) {
     int third = rounds.size() / 3;
     Median median = Median.withDefaults();
     double first = median.evaluate(readings(rounds.subList(0, third), reading, divisor));
@@ -60,7 +68,7 @@ public record AgentGrowth(
     double last =
         median.evaluate(readings(rounds.subList(2 * third, rounds.size()), reading, divisor));
     double most = Arrays.stream(readings(rounds, reading, divisor)).max().orElse(0);
-    boolean isLeak = last - second > limit && (!growsInSteps || second - first > limit);
+    boolean isLeak = last - second > limit + (second - first > limit ? 0 : singleStep);
     return new AgentGrowth(what, unit, second, last, most, isLeak);
   }
 

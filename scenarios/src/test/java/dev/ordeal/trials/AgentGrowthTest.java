@@ -68,4 +68,10 @@ final class AgentGrowthTest {
   void a_single_step_of_memory_is_not_a_leak() {
     assertThat(leaks(growth(10, i -> i < 6 ? 99 : 128, i -> 25, i -> 60))).isEmpty();
   }
+
+  @Test
+  void memory_that_begins_to_grow_late_is_a_leak() {
+    assertThat(leaks(growth(30, i -> 90 + 20 * Math.max(0, i - 15), i -> 25, i -> 60)))
+        .containsExactly("memory");
+  }
 }
