@@ -211,9 +211,18 @@ final class FaultInjector {
    * earlier.
    */
   void awaitDurations(RunInterruption interruption) {
+    awaitEnds(interruption, _ -> true);
+  }
+
+  /** The same only for the faults whose time is over. */
+  void awaitOverdue(RunInterruption interruption) {
+    awaitEnds(interruption, end -> !world.monotonic().isBefore(end));
+  }
+
+  private void awaitEnds(RunInterruption interruption, Predicate<Moment> wanted) {
     for (FaultInForce fault : all) {
       Moment end = ends.get(fault);
-      if (end != null) {
+      if (end != null && wanted.test(end)) {
         interruption.await(
             fault::hasEnded, POLL_INTERVAL, end.plus(HEAL_LIMIT).since(world.monotonic()));
       }

@@ -7,6 +7,7 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.language.Target;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.sensors.Sensors;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
@@ -116,11 +117,13 @@ final class StepRunner implements AutoCloseable {
   }
 
   private StepResult inject(StepAction.Injection injection, Step step) throws UnresolvedTarget {
+    awaitUndos();
     injector.apply(faultMaker.faults(injection), step.lasting());
     return StepResult.met();
   }
 
   private StepResult operate(StepAction.Request request, Step step) throws UnresolvedTarget {
+    awaitUndos();
     List<Operation> wanted = operations.operations(request);
     if (step.inBackground()) {
       operations.performInBackground(wanted);
@@ -128,6 +131,16 @@ final class StepRunner implements AutoCloseable {
       operations.perform(wanted);
     }
     return StepResult.met();
+  }
+
+  /**
+   * In a drill, a slow undo must not make faults overlap: that needs the user's consent, and omits
+   * the check of the cluster's health.
+   */
+  private void awaitUndos() {
+    if (run.environment().plan().offers(Capability.RUNNING_CLUSTER)) {
+      injector.awaitOverdue(run.interruption());
+    }
   }
 
   private StepResult await(StepAction.Expect expect) throws UnresolvedTarget {
