@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Sends an operator's requests to the agents and records their marks. */
@@ -31,6 +32,7 @@ final class OperationRunner {
   private final List<Task> background = new ArrayList<>();
   private Optional<Integer> maintenance = Optional.empty();
   private long maintenanceSinceNs;
+  private Consumer<Operation> acceptance = _ -> {};
 
   OperationRunner(RunContext run, TargetResolver resolver, FaultMarks marks) {
     this.world = run.world();
@@ -108,6 +110,11 @@ final class OperationRunner {
     background.clear();
   }
 
+  /** Tells {@code listener} of each operation that the agents accept. */
+  void onAcceptance(Consumer<Operation> listener) {
+    acceptance = listener;
+  }
+
   /** Ends all tasks. */
   void close() {
     group.kill();
@@ -126,6 +133,9 @@ final class OperationRunner {
     while (!answer.accepted() && world.monotonic().isBefore(end)) {
       world.sleep(RETRY_INTERVAL);
       answer = operations.perform(operation, LIMIT);
+    }
+    if (answer.accepted()) {
+      acceptance.accept(operation);
     }
     String detail = answer.describe();
     if (!answer.accepted() && mustSucceed) {

@@ -1,5 +1,6 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.environment.running.Operation;
 import dev.ordeal.environment.running.Probes.ClusterView;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.language.DefaultPromises;
@@ -13,6 +14,7 @@ import java.util.Optional;
 /**
  * Records when replication is synchronous, if the default promises depend on that. It is so from
  * the first synchronous standby after a step has turned the mode on, until a step turns it off.
+ * Unless the agents have accepted that request, it may or may not be in effect.
  */
 final class ReplicationWatch {
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
@@ -40,7 +42,16 @@ final class ReplicationWatch {
 
   synchronized void before(Step step) {
     isRequested = DefaultPromises.synchronousModeAfter(step).orElse(isRequested);
-    if (isStarted && !isRequested) {
+    if (isStarted && !isRequested && recorded.orElse(false)) {
+      record(Optional.empty());
+    }
+  }
+
+  synchronized void accepted(Operation operation) {
+    if (isStarted
+        && !isRequested
+        && operation instanceof Operation.Reconfigure(var keys)
+        && DefaultPromises.synchronousModeAfter(keys).equals(Optional.of(false))) {
       record(Optional.of(false));
     }
   }

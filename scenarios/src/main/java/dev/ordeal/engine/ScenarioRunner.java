@@ -89,6 +89,7 @@ final class ScenarioRunner {
             environment.plan(),
             SamplingIntervals.USUAL);
     steps = new StepRunner(run, Optional.of(sensors), scenario.skipsMissingTargets());
+    steps.operations().onAcceptance(replication::accepted);
     workload = new Workload(run.world(), recorder, environment.sessions(), scenario.workload());
   }
 

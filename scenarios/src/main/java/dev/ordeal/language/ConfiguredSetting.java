@@ -69,7 +69,7 @@ public record ConfiguredSetting(String path, String value) {
     return flat("", DynamicConfiguration.of(plan, Map.of()));
   }
 
-  private static Stream<ConfiguredSetting> of(Map<String, String> keys) {
+  static Stream<ConfiguredSetting> of(Map<String, String> keys) {
     return keys.entrySet().stream()
         .flatMap(key -> flat(key.getKey(), DynamicConfiguration.scalar(key.getValue())));
   }

@@ -9,6 +9,7 @@ import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Scalars;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -74,7 +75,14 @@ public final class DefaultPromises {
 
   /** Whether the step turns synchronous mode on or off; empty if it does neither. */
   public static Optional<Boolean> synchronousModeAfter(Step step) {
-    return ConfiguredSetting.of(step.action())
+    return step.action() instanceof StepAction.Reconfigure(var keys)
+        ? synchronousModeAfter(keys)
+        : Optional.empty();
+  }
+
+  /** The same for a change of the dynamic configuration. */
+  public static Optional<Boolean> synchronousModeAfter(Map<String, String> keys) {
+    return ConfiguredSetting.of(keys)
         .filter(setting -> setting.path().equals("synchronous_mode"))
         .findFirst()
         .map(setting -> List.of("on", "true", "yes", "1", "quorum").contains(setting.value()));

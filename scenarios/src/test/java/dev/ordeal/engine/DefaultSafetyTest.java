@@ -191,4 +191,22 @@ class DefaultSafetyTest {
     assertThat(verdict("acknowledged-writes-lost", scenario("three-nodes", rest)).outcome())
         .isEqualTo(Outcome.FAIL);
   }
+
+  @Test
+  void a_refused_request_to_turn_synchronous_mode_off_excuses_no_loss() {
+    String refused =
+        """
+        steps:
+          - cut: { between: every-node, and: [etcd1, etcd2, etcd3], by: refusal }
+            for: 15s
+          - reconfigure: { synchronous_mode: false }
+            background: on
+          - wait: 30s
+        """;
+    Scenario scenario =
+        scenario("three-nodes-quorum", FORCED_FAILOVER.replace("steps:\n", refused));
+
+    assertThat(verdict("acknowledged-writes-lost", scenario).words())
+        .containsPattern("It is unknown whether \\d+ lost writes");
+  }
 }
