@@ -139,16 +139,12 @@ public final class Election {
                 + " may be on a later timeline; start them, or request a failover to a candidate");
   }
 
-  /**
-   * The key is rightly absent until the first promotion has ended, but every leader writes {@code
-   * status}.
-   */
+  /** Under Patroni and earlier releases the key is rightly absent until a promotion has ended. */
   private static boolean isHistoryLost(Observation seen) {
     int own = seen.server().wal().timeline().orElse(0);
     boolean wasDeleted =
-        seen.store().timeline() <= 1
-            && (seen.store().status().optime().isEmpty()
-                || (own > 1 && own < seen.newestTimeline()));
+        seen.store().timelines().history().isEmpty()
+            && (seen.record().historySeen() || (own > 1 && own < seen.newestTimeline()));
     return !seen.isStandbyCluster()
         && seen.record().leader().isPresent()
         && (wasDeleted || seen.isStoreOutdated());

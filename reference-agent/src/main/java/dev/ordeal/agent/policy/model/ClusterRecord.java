@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param epoch in which the revisions are valid
  * @param timeline the newest one that was claimed or begun
  * @param claims the last timelines that leaders have claimed, whether or not they have begun them
+ * @param historySeen whether the store has had the key {@code history}
  * @param leader the last holder of the leader key
  * @param configuration revision of the key {@code config}
  * @param sync the last valid value of that key
@@ -27,6 +28,7 @@ public record ClusterRecord(
     long epoch,
     int timeline,
     List<Integer> claims,
+    boolean historySeen,
     Optional<Leader> leader,
     long configuration,
     SyncState sync,
@@ -41,6 +43,7 @@ public record ClusterRecord(
           0,
           0,
           List.of(),
+          false,
           Optional.empty(),
           0,
           SyncState.ABSENT,
@@ -148,6 +151,7 @@ public record ClusterRecord(
         epoch,
         timeline,
         claims,
+        historySeen,
         store.leader().map(key -> new Leader(key.name(), key.modRevision())).or(() -> leader),
         Math.max(configuration, store.configuration().revision()),
         newest,
@@ -169,6 +173,7 @@ public record ClusterRecord(
         newest,
         Math.max(timeline, other.timeline),
         Stream.concat(claims.stream(), other.claims.stream()).toList(),
+        historySeen || other.historySeen,
         byLeader.leader,
         Math.max(mine.configuration, its.configuration),
         its.sync.revision() > mine.sync.revision() ? its.sync : mine.sync,
@@ -188,6 +193,7 @@ public record ClusterRecord(
             number,
             timeline,
             claims,
+            historySeen,
             leader.map(last -> new Leader(last.name(), 0)),
             0,
             sync.over(SyncState.ABSENT),
@@ -201,6 +207,7 @@ public record ClusterRecord(
         epoch,
         Math.max(timeline, Math.max(store.timeline(), claim)),
         Stream.concat(claims.stream(), Stream.of(claim)).toList(),
+        historySeen || store.timelines().history().isPresent(),
         leader,
         configuration,
         sync,

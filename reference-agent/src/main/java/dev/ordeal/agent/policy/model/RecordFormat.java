@@ -25,6 +25,7 @@ public final class RecordFormat {
     value.put("epoch", record.epoch());
     value.put("timeline", record.timeline());
     value.put("claims", record.claims());
+    value.put("history_seen", record.historySeen());
     record
         .leader()
         .ifPresent(leader -> {
@@ -80,6 +81,7 @@ public final class RecordFormat {
                 .map(claim -> claim instanceof Number number ? number.intValue() : 0)
                 .toList()
             : List.of(),
+        Boolean.TRUE.equals(value.get("history_seen")),
         text(value, "leader")
             .map(name -> new ClusterRecord.Leader(name, number(value, "leader_revision"))),
         number(value, "config_revision"),

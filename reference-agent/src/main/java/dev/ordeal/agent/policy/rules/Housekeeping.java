@@ -17,9 +17,12 @@ final class Housekeeping {
     }
     both(seen, actions);
     int mine = seen.server().wal().timeline().orElse(0);
+    // Patroni writes no history on the first timeline. With check_timeline an empty one is written,
+    // so that an election can tell when the key has been deleted.
+    boolean mayBeAbsent = mine == 1 && !seen.settings().failover().checkTimeline();
     boolean outdated =
         mine != seen.store().timeline()
-            && !(mine == 1 && seen.store().timelines().history().isEmpty());
+            && !(mayBeAbsent && seen.store().timelines().history().isEmpty());
     if (mine > 0 && (outdated || seen.store().isUnreadable(UnreadableKey.HISTORY))) {
       actions.add(new Action.WriteHistory());
     }

@@ -18,6 +18,7 @@ class ClusterRecordTest {
         epoch,
         4,
         List.of(),
+        false,
         Optional.of(new ClusterRecord.Leader(leader, revision)),
         1,
         SyncState.of(leader, Set.of("node1"), 0, revision),

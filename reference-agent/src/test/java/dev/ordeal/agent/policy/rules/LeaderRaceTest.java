@@ -335,13 +335,25 @@ class LeaderRaceTest {
     seen.record(ClusterRecord.after(seen.now())).noLeader().silent("node2");
     seen.answers("node3", false, 1000);
     assertThat(seen.decision().actions()).startsWith(new Action.TakeLeaderKey());
+    assertThat(seen.neverLed().decision().actions())
+        .as("the key status shows nothing about the history")
+        .startsWith(new Action.TakeLeaderKey());
 
-    assertThat(seen.neverLed().decision().reason())
+    assertThat(seen.record(ClusterRecord.after(Seen.replica().history().now())).decision().reason())
         .contains("/history in the DCS is missing or outdated, and node2 may be on a later");
     assertThat(seen.answersWithoutPosition("node2").decision().reason()).contains("node2 may be");
     assertThat(seen.answersOn(2, "node2", 1000, Tags.NONE).decision().reason())
         .contains("My timeline is behind");
     assertThat(seen.answers("node2", false, 1000).decision().actions())
         .contains(new Action.TakeLeaderKey());
+  }
+
+  @Test
+  void with_check_timeline_the_first_leader_writes_an_empty_history() {
+    Seen leader = Seen.leader();
+    assertThat(leader.decision().actions()).doesNotContain(new Action.WriteHistory());
+    leader.settings(Settings.checkingTimelines());
+    assertThat(leader.decision().actions()).contains(new Action.WriteHistory());
+    assertThat(leader.history().decision().actions()).doesNotContain(new Action.WriteHistory());
   }
 }

@@ -27,6 +27,7 @@ class RestoredLeaderKeyTest {
           0,
           1,
           List.of(),
+          false,
           Optional.of(new ClusterRecord.Leader("node2", 1_000_000)),
           1,
           SyncState.ABSENT,

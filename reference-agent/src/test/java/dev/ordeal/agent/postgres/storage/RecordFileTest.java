@@ -16,14 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RecordFileTest {
-  private static final ClusterRecord SAMPLE = sample(List.of(5, 3));
+  private static final ClusterRecord SAMPLE = sample(List.of(5, 3), true);
 
-  private static ClusterRecord sample(List<Integer> claims) {
+  private static ClusterRecord sample(List<Integer> claims, boolean historySeen) {
     return new ClusterRecord(
         Optional.of("71"),
         2,
         5,
         claims,
+        historySeen,
         Optional.of(new ClusterRecord.Leader("node2", 40)),
         7,
         SyncState.of("node2", Set.of("node1", "node3"), 1, 44),
@@ -40,7 +41,7 @@ class RecordFileTest {
   @Test
   void format_1_is_read() {
     Path data = Path.of("src/test/resources/formats/cluster-record-1/data");
-    assertThat(RecordFile.beside(data, "main").read()).contains(sample(List.of()));
+    assertThat(RecordFile.beside(data, "main").read()).contains(sample(List.of(), false));
   }
 
   @Test
