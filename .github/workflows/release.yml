@@ -12,6 +12,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
+          fetch-depth: 0 # for the example projects of 1.0.0
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
@@ -24,7 +25,7 @@ jobs:
       - name: Build the packages
         run: .ci/release
       - name: Test the packages
-        run: .ci/release-test archive && .ci/release-test snapshot && .ci/release-test spring 4.2.0
+        run: .ci/release-test archive && .ci/release-test examples 56dfe591 && .ci/release-test spring 4.2.0
       - name: Draft the release
         env:
           GH_TOKEN: ${{ github.token }}

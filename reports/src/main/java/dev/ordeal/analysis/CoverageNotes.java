@@ -2,7 +2,6 @@ package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
-import dev.ordeal.names.Internal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -57,12 +56,10 @@ public final class CoverageNotes {
   }
 
   /** A known secret that remains in these parts of the run. */
-  @Internal
   public static String unmaskedSecret(Collection<String> places) {
     return UNMASKED + String.join(", ", places) + "; review the run before publishing it";
   }
 
-  @Internal
   public static boolean isUnmaskedSecret(Event.Note note) {
     return note.words().startsWith(UNMASKED);
   }

@@ -3,7 +3,6 @@ package dev.ordeal.analysis;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.FaultMark;
-import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +19,7 @@ public record FaultSpan(
     Optional<Long> healedNs,
     Optional<String> failure) {
   /** Marks the time in which the operator of an observed cluster may cause any fault. */
-  @Internal public static final String OBSERVATION = "observation";
+  public static final String OBSERVATION = "observation";
 
   public FaultSpan {
     targets = List.copyOf(targets);
@@ -80,7 +79,6 @@ public record FaultSpan(
    * When it began to act. A command does so while it runs, and is marked as applied only
    * afterwards.
    */
-  @Internal
   public long firstEffectNs() {
     return fault.equals("exec") || fault.equals("sql") ? askedNs : startNs();
   }

@@ -2,7 +2,6 @@ package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
-import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +78,6 @@ public record Leaders(List<Event.LeaderKeyChanged> changes, List<Span> spans) {
   }
 
   /** The last span that began by {@code ns}, even if the key was free by then. */
-  @Internal
   public Optional<Span> lastUpTo(long ns) {
     return spans.stream().filter(s -> s.fromNs() <= ns).reduce((_, later) -> later);
   }

@@ -3,7 +3,6 @@ package dev.ordeal.analysis;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.LeaderSource;
-import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +39,6 @@ public record Outage(
   }
 
   /** The end of the detection phase, at which the leader lost its key; empty if not observed. */
-  @Internal
   public Optional<Long> detectedNs() {
     return phases.stream()
         .filter(part -> part.name().equals("detection") && part.known())

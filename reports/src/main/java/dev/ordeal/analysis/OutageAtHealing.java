@@ -6,7 +6,6 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Reach;
-import dev.ordeal.names.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +46,6 @@ public final class OutageAtHealing {
    * The reason why the time without writes is a lower limit; empty without such an outage among
    * those that {@code counts} accepts.
    */
-  @Internal
   public static Optional<String> explain(Run run, Predicate<Outage> counts) {
     return run.startOf(Phase.HEAL)
         .flatMap(healNs ->
@@ -64,7 +62,6 @@ public final class OutageAtHealing {
   }
 
   /** The same for any period in which clients were not served. */
-  @Internal
   public static Optional<String> explain(Run run, long fromNs, long toNs) {
     var outage = new Outage(fromNs, toNs, true, run.leaders().at(toNs), List.of());
     return run.startOf(Phase.HEAL)

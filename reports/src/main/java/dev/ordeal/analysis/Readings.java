@@ -2,7 +2,6 @@ package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Views;
-import dev.ordeal.names.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +11,6 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** The samples of one kind, for looking up what a sensor or a client saw around an instant. */
-@Internal
 public final class Readings<T extends Event> {
   /** The slowest sensor samples every 3 s. */
   private static final long VALID_NS = 4_000_000_000L;

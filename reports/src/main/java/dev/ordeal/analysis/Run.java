@@ -7,7 +7,6 @@ import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Views;
-import dev.ordeal.names.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -98,20 +97,17 @@ public record Run(
   }
 
   /** All writes that were scheduled for the proxy's primary port. */
-  @Internal
   public List<Event.ClientOperation> writes() {
     return evidence.once(WRITES);
   }
 
   /** The samples of the node's server that ended from {@code fromNs} to {@code toNs}, in order. */
-  @Internal
   public List<Event.ServerSample> serverSamples(String node, long fromNs, long toNs) {
     return Views.between(
         evidence.once(SERVERS).getOrDefault(node, List.of()), Event::atNs, fromNs, toNs);
   }
 
   /** The commits that were answered from {@code fromNs} to {@code toNs}, in order. */
-  @Internal
   public List<WriteSpan.Commit> commits(long fromNs, long toNs) {
     return Views.between(commits, WriteSpan.Commit::atNs, fromNs, toNs);
   }

@@ -2,14 +2,12 @@ package dev.ordeal.certificate;
 
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Verdict;
-import dev.ordeal.names.Internal;
 import java.util.List;
 
 /**
  * The time without writes that all views of a run state, with the certainty that it was judged
  * with.
  */
-@Internal
 public final class OutageFigures {
   public static final String PROMISE = "writes-out";
   public static final String LENGTH = "writes out";

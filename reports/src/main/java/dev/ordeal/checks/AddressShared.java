@@ -6,7 +6,6 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.evidence.Views;
-import dev.ordeal.names.Internal;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import java.util.Optional;
  * <p>Broken only by the time between samples that show it. Inconclusive if the samples before and
  * after would allow a longer time, or if no member was seen to have the address.
  */
-@Internal
 public record AddressShared(Duration atMost) implements Check {
   public AddressShared {
     PromiseBounds.positive("address-shared", atMost);

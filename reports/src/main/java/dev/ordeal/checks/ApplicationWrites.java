@@ -4,7 +4,6 @@ import dev.ordeal.analysis.LostWrites;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
-import dev.ordeal.names.Internal;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +19,7 @@ import java.util.Set;
  */
 public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements Check {
   /** Begins the note that gives the cause. */
-  @Internal public static final String READ_BACK_FAILED = "the application's read-back failed: ";
+  public static final String READ_BACK_FAILED = "the application's read-back failed: ";
 
   private static final int LEAST_CALLS = 100;
 
@@ -108,7 +107,6 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
   /**
    * False for an application in a test that has no read-back, which shows only when it is asked.
    */
-  @Internal
   public static boolean wasReadBackTried(Evidence evidence) {
     return evidence.of(Event.ApplicationRows.class).findAny().isPresent()
         || evidence

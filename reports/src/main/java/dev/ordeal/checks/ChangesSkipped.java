@@ -6,7 +6,6 @@ import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Range;
-import dev.ordeal.names.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,6 @@ import java.util.stream.LongStream;
  *
  * <p>Inconclusive if the consumer received no such append, or the final rows are missing.
  */
-@Internal
 public record ChangesSkipped(long atMost) implements Check {
   @Override
   public String promise() {

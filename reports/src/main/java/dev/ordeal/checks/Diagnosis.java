@@ -10,7 +10,6 @@ import dev.ordeal.analysis.Symptoms;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,7 +24,6 @@ import java.util.stream.Stream;
  * Adds to a broken verdict the part that failed in the time of its witnesses, and the error that
  * this part logged most often. It knows no promise, so it serves users' own checks too.
  */
-@Internal
 public final class Diagnosis {
   private static final int MOST_WITNESSES = 3;
   private static final int MOST_PARTS = 2;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.ordeal.names.Internal;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
@@ -92,7 +91,6 @@ public record Figure(String name, double value, String unit, @JsonIgnore Certain
   }
 
   /** The same with another notation of the value and its unit. */
-  @Internal
   public String text(DoubleFunction<String> notation) {
     return hasValue() ? (isLowerBound() ? "at least " : "") + notation.apply(value) : "unknown";
   }

@@ -1,6 +1,5 @@
 package dev.ordeal.checks;
 
-import dev.ordeal.names.Internal;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -8,7 +7,6 @@ import java.util.function.ToDoubleFunction;
  * The order statistics of one figure over several runs. Each is a lower bound if it would change
  * with a greater value in a run that has only a lower bound.
  */
-@Internal
 public final class FigureStatistics {
   private final Figure first;
   private final double[] least;

@@ -3,11 +3,9 @@ package dev.ordeal.checks;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.IntegrityChecked.Subject;
-import dev.ordeal.names.Internal;
 import java.util.List;
 
 /** The stored data is intact at the end of the run. */
-@Internal
 public record Integrity(Subject subject) implements Check {
   @Override
   public String promise() {

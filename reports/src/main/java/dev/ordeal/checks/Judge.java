@@ -2,7 +2,6 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Evidence;
-import dev.ordeal.names.Internal;
 import java.util.List;
 
 /** Runs checks on evidence. A check that throws is inconclusive. */
@@ -26,7 +25,6 @@ public final class Judge {
   }
 
   /** The same for a run that is analysed already. */
-  @Internal
   public static Verdict judge(Check check, Run run) {
     try {
       return check.judge(run);

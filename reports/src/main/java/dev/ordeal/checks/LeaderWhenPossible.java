@@ -4,7 +4,6 @@ import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
-import dev.ordeal.names.Internal;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +36,6 @@ import java.util.stream.Stream;
  *
  * <p>Inconclusive if these facts were not sampled throughout the steps and the settling.
  */
-@Internal
 public record LeaderWhenPossible(Duration within) implements Check {
   public static final String PROMISE = "leader-when-possible";
 

@@ -1,13 +1,11 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
-import dev.ordeal.names.Internal;
 
 /**
  * A promise against lost writes that covers only those acknowledged with synchronous replication.
  * Any other promise is judged as it is.
  */
-@Internal
 public record WhileSynchronous(Check check) implements Check {
   @Override
   public String promise() {

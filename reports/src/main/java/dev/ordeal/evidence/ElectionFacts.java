@@ -1,6 +1,5 @@
 package dev.ordeal.evidence;
 
-import dev.ordeal.names.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -14,7 +13,6 @@ import java.util.TreeMap;
  * @param settings the last valid dynamic configuration
  * @param keys empty if the store has no leader
  */
-@Internal
 public record ElectionFacts(
     List<String> primaries, Settings settings, Optional<Keys> keys, List<Node> nodes) {
   public ElectionFacts {

@@ -1,7 +1,6 @@
 package dev.ordeal.evidence;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.ordeal.names.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -124,7 +123,6 @@ public sealed interface Event {
    * @param obstacle why it is not available; empty if it is
    * @param timeout {@code fast_failover_timeout} in seconds, if the agent reports it
    */
-  @Internal
   record FastFailoverSample(
       long atNs, String node, Optional<String> obstacle, Optional<Double> timeout)
       implements Event {}
@@ -296,7 +294,6 @@ public sealed interface Event {
    * @param intact empty if the check could not be completed
    * @param words what is damaged, or why that is unknown
    */
-  @Internal
   record IntegrityChecked(
       long atNs, Subject subject, String node, Optional<Boolean> intact, String words)
       implements Event {
@@ -308,12 +305,10 @@ public sealed interface Event {
   }
 
   /** Whether a member has the virtual address; empty if that could not be read. */
-  @Internal
   record AddressSample(long atNs, long sentNs, String member, Optional<Boolean> held)
       implements Event {}
 
   /** Accompanies a {@link ServerSample} of the same instant whose server has WAL to apply. */
-  @Internal
   record RecoverySample(long atNs, String node, Work work) implements Event {
     public enum Work {
       /** It refuses logins until it is consistent. */
@@ -324,7 +319,6 @@ public sealed interface Event {
   }
 
   /** Only the simulation records it, for the promise {@code leader-when-possible}. */
-  @Internal
   record ElectionSample(long atNs, ElectionFacts facts) implements Event {}
 
   /** The proxy sees {@code session} come from {@code address}. */
@@ -396,7 +390,6 @@ public sealed interface Event {
    *
    * @param error empty if it can read; otherwise as in {@link ClientOperation}
    */
-  @Internal
   record ConsumerState(long atNs, String slot, Optional<String> error) implements Event {}
 
   /**
@@ -404,11 +397,9 @@ public sealed interface Event {
    *
    * @param askedNs when that read began
    */
-  @Internal
   record ConsumerIdle(long atNs, String slot, long askedNs) implements Event {}
 
   /** The numbers of {@code writer} that the consumer of a slot has received during the run. */
-  @Internal
   record ChangesReceived(long atNs, String slot, String writer, List<Range> numbers)
       implements Event {
     public ChangesReceived {
@@ -420,11 +411,9 @@ public sealed interface Event {
    * Whether replication is synchronous from now on; empty if that could not be read. Recorded only
    * where steps change the mode and a loss is forbidden by default.
    */
-  @Internal
   record ReplicationChanged(long atNs, Optional<Boolean> synchronous) implements Event {}
 
   /** {@code node} leads at the end of the run, but the watch did not report that in time. */
-  @Internal
   record LeaderUnreported(long atNs, String node) implements Event {}
 
   /**
@@ -432,7 +421,6 @@ public sealed interface Event {
    *
    * @param stolenNs summed over all CPUs, as is {@code busyNs}
    */
-  @Internal
   record CpuStolen(long atNs, long fromNs, long toNs, long stolenNs, long busyNs)
       implements Event {}
 

@@ -1,6 +1,5 @@
 package dev.ordeal.evidence;
 
-import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +42,6 @@ public final class Evidence {
   }
 
   /** Logs explain verdicts, and never decide them. */
-  @Internal
   public RunLogs logs() {
     return logs;
   }
@@ -58,13 +56,11 @@ public final class Evidence {
   }
 
   /** The same as a list, for {@link Views}. */
-  @Internal
   public <T extends Event> List<T> list(Class<T> kind) {
     return Views.map(byKind.getOrDefault(kind, List.of()), kind::cast);
   }
 
   /** The same evidence with {@code first} before its events. */
-  @Internal
   public Evidence after(List<? extends Event> first) {
     var packed = new PackedEvents();
     Views.concat(first, events).forEach(packed::add);
@@ -74,7 +70,6 @@ public final class Evidence {
   /**
    * The result of {@code analysis}, which is computed only once; pass the same constant each time.
    */
-  @Internal
   @SuppressWarnings("unchecked")
   public synchronized <T> T once(Function<Evidence, T> analysis) {
     T known = (T) derived.get(analysis);

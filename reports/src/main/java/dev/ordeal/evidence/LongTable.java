@@ -1,6 +1,5 @@
 package dev.ordeal.evidence;
 
-import dev.ordeal.names.Internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -18,7 +17,6 @@ import java.util.Objects;
  * Rows of numbers that are only appended. All but the latest block of rows lie in deleted temporary
  * files, so a table of any length takes little heap. Once it is filled, any thread may read it.
  */
-@Internal
 public final class LongTable {
   private static final int BLOCK_BITS = 16;
   private static final int BLOCK_ROWS = 1 << BLOCK_BITS;

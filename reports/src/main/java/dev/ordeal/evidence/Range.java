@@ -1,6 +1,5 @@
 package dev.ordeal.evidence;
 
-import dev.ordeal.names.Internal;
 import java.util.List;
 
 /** The numbers from {@code from} to {@code to}, both included. */
@@ -22,7 +21,6 @@ public record Range(long from, long to) {
   /**
    * @param ranges ascending, and without overlaps
    */
-  @Internal
   public static boolean anyContains(List<Range> ranges, long number) {
     int count = Views.countUpTo(ranges, Range::from, number);
     return count > 0 && ranges.get(count - 1).contains(number);

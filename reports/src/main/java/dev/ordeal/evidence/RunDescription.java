@@ -60,54 +60,6 @@ public record RunDescription(
     machine = new TreeMap<>(machine);
   }
 
-  /**
-   * @deprecated use the canonical constructor, which also takes the proxy's checks and the store
-   */
-  @Deprecated
-  public RunDescription(
-      int schema,
-      String scenario,
-      String scenarioFile,
-      String scenarioSha256,
-      String incident,
-      String environment,
-      String agent,
-      String world,
-      long seed,
-      String startedAt,
-      List<String> nodes,
-      List<String> storeMembers,
-      List<String> proxies,
-      int synchronousStandbys,
-      String balance,
-      SortedMap<String, Double> agentTiming,
-      SortedMap<String, String> versions,
-      SortedMap<String, String> machine,
-      Optional<String> environmentFile) {
-    this(
-        schema,
-        scenario,
-        scenarioFile,
-        scenarioSha256,
-        incident,
-        environment,
-        agent,
-        world,
-        seed,
-        startedAt,
-        nodes,
-        storeMembers,
-        proxies,
-        synchronousStandbys,
-        balance,
-        agentTiming,
-        versions,
-        machine,
-        environmentFile,
-        Optional.empty(),
-        Optional.empty());
-  }
-
   /** The description of a run on an environment that Ordeal built itself. */
   public RunDescription(
       int schema,

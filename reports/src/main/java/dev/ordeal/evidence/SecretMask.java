@@ -1,6 +1,5 @@
 package dev.ordeal.evidence;
 
-import dev.ordeal.names.Internal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -126,7 +125,6 @@ public final class SecretMask {
   }
 
   /** Whether a masked text still has a secret, because that is too short or a usual name. */
-  @Internal
   public boolean remainsIn(String masked) {
     return unmasked.stream().anyMatch(secret -> secret.matcher(masked).find());
   }

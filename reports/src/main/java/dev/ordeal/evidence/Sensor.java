@@ -1,7 +1,5 @@
 package dev.ordeal.evidence;
 
-import dev.ordeal.names.Internal;
-
 /** The sensors that sample an environment during a run. */
 public enum Sensor {
   SERVER,
@@ -10,6 +8,5 @@ public enum Sensor {
   LEADER_KEY,
   STORE,
   PROXY,
-  @Internal
   ADDRESS
 }

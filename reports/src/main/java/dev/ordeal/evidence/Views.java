@@ -1,6 +1,5 @@
 package dev.ordeal.evidence;
 
-import dev.ordeal.names.Internal;
 import java.util.AbstractList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.stream.IntStream;
  * millions of events, which exist as objects only while they are read; so use these instead of
  * collecting operations or samples.
  */
-@Internal
 public final class Views {
   private Views() {}
 

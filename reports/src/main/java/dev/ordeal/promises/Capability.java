@@ -1,9 +1,6 @@
 package dev.ordeal.promises;
 
-import dev.ordeal.names.Internal;
-
 /** Something that an environment may offer, and that a step, promise or command may need. */
-@Internal
 public enum Capability {
   SERVERS("PostgreSQL servers"),
   STORAGE("the servers' disks"),

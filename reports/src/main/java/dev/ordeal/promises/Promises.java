@@ -32,7 +32,6 @@ import dev.ordeal.checks.WritesMisrouted;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.checks.WritesRefused;
 import dev.ordeal.evidence.Event.IntegrityChecked.Subject;
-import dev.ordeal.names.Internal;
 import dev.ordeal.promises.PromiseType.Breach;
 import dev.ordeal.promises.PromiseType.Topic;
 import dev.ordeal.yaml.Field;
@@ -47,7 +46,6 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /** Declares every promise. A new one needs its check, and an entry here. */
-@Internal
 public final class Promises {
   private static final Field<Duration> AT_MOST_TIME =
       Field.required("at-most", Scalars.DURATION, "The maximum time.");

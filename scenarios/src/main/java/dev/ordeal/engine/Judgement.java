@@ -19,7 +19,6 @@ import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.NotJudged;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
-import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -146,7 +145,6 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
    * Whether every promise was judged, except {@code old-sessions-closed}, which a random schedule
    * without a change of leader does not put to the test.
    */
-  @Internal
   public boolean isConclusive() {
     return verdicts.stream()
         .filter(verdict -> !verdict.promise().equals("old-sessions-closed"))

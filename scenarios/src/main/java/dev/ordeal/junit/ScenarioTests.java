@@ -222,17 +222,6 @@ public final class ScenarioTests implements AutoCloseable {
                 () -> run(file)));
   }
 
-  /**
-   * Runs one scenario.
-   *
-   * @deprecated use {@link #run}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public void play(Path file) {
-    run(file);
-  }
-
   /** Runs one scenario and compares the outcomes with the expected ones. */
   public void run(Path file) {
     try (var _ = reportWaits()) {

@@ -1,6 +1,5 @@
 package dev.ordeal.language;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Scalars;
@@ -12,7 +11,6 @@ import java.time.Duration;
  *
  * @param interval between two reads
  */
-@Internal
 public record ConsumerPlan(String slot, Duration interval) {
   private static final Field<String> SLOT =
       Field.required("slot", Scalars.TEXT, "A logical slot with the plugin test_decoding.");

@@ -1,7 +1,6 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.plan.DrillFault;
-import dev.ordeal.names.Internal;
 import dev.ordeal.promises.Capability;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -10,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Recognizes a drill that is built to lose commits of the cluster's users. */
-@Internal
 public final class DeliberateLoss {
   private static final Set<Target.RoleWord> REPLICAS =
       EnumSet.of(

@@ -4,7 +4,6 @@ import dev.ordeal.environment.Component;
 import dev.ordeal.environment.fault.DrillPermission;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.ExistingPlan;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Which steps can run on a cluster that already runs. Whatever is not listed here is refused. */
-@Internal
 public final class DrillSteps {
   private static final NodeName ANY = new NodeName("any");
   private static final Target REST = new Target.ByRole(Target.RoleWord.EVERYTHING_ELSE);

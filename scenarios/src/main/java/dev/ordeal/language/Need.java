@@ -8,7 +8,6 @@ import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.language.StepAction.Expectation.LeaderIs;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.promises.Promises;
@@ -27,7 +26,6 @@ import java.util.Optional;
  * @param word blank for the scenario as a whole
  * @param node the node whose agent has to offer it; blank for any
  */
-@Internal
 public record Need(Position place, String word, Capability capability, String node) {
   Need(Position place, String word, Capability capability) {
     this(place, word, capability, "");

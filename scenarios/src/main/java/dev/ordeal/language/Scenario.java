@@ -6,7 +6,6 @@ import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.Sensor;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Position;
 import java.time.Duration;
@@ -53,9 +52,8 @@ public record Scenario(
     List<Check> promises,
     SortedMap<String, Expected> expected,
     Optional<NodeName> firstLeader,
-    @Internal List<Need> needs,
-    @Internal List<String> promisedByDefault) {
-  @Internal
+    List<Need> needs,
+    List<String> promisedByDefault) {
   public Scenario {
     needs = List.copyOf(needs);
     promisedByDefault = List.copyOf(promisedByDefault);
@@ -63,85 +61,6 @@ public record Scenario(
     steps = List.copyOf(steps);
     promises = List.copyOf(promises);
     expected = new TreeMap<>(expected);
-  }
-
-  /** A scenario with any first leader. */
-  public Scenario(
-      Position position,
-      String text,
-      String title,
-      String about,
-      Optional<String> incident,
-      String basedOn,
-      EnvironmentPlan plan,
-      WorkloadPlan workload,
-      Duration warmUp,
-      Duration offset,
-      Duration settle,
-      boolean skipsMissingTargets,
-      List<Blindfold> sensorsOff,
-      List<Step> steps,
-      List<Check> promises,
-      SortedMap<String, Expected> expected) {
-    this(
-        position,
-        text,
-        title,
-        about,
-        incident,
-        basedOn,
-        plan,
-        workload,
-        warmUp,
-        offset,
-        settle,
-        skipsMissingTargets,
-        sensorsOff,
-        steps,
-        promises,
-        expected,
-        Optional.empty());
-  }
-
-  /** A scenario that needs nothing. */
-  public Scenario(
-      Position position,
-      String text,
-      String title,
-      String about,
-      Optional<String> incident,
-      String basedOn,
-      EnvironmentPlan plan,
-      WorkloadPlan workload,
-      Duration warmUp,
-      Duration offset,
-      Duration settle,
-      boolean skipsMissingTargets,
-      List<Blindfold> sensorsOff,
-      List<Step> steps,
-      List<Check> promises,
-      SortedMap<String, Expected> expected,
-      Optional<NodeName> firstLeader) {
-    this(
-        position,
-        text,
-        title,
-        about,
-        incident,
-        basedOn,
-        plan,
-        workload,
-        warmUp,
-        offset,
-        settle,
-        skipsMissingTargets,
-        sensorsOff,
-        steps,
-        promises,
-        expected,
-        firstLeader,
-        List.of(),
-        List.of());
   }
 
   /** The same scenario on another environment, with another bound of the random offset. */
@@ -169,13 +88,11 @@ public record Scenario(
   }
 
   /** The same scenario to judge evidence by other promises, without expected outcomes or needs. */
-  @Internal
   public Scenario withPromises(List<Check> others) {
     return withPromises(others, List.of());
   }
 
   /** The same, where {@code byDefault} names those that are made by default. */
-  @Internal
   public Scenario withPromises(List<Check> others, List<String> byDefault) {
     return new Scenario(
         position,

@@ -9,7 +9,6 @@ import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.StoreKind;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Scalars;
 import java.time.Duration;
@@ -36,13 +35,9 @@ public sealed interface StepAction {
     POSTMASTER,
     BACKEND,
     /** The startup process of a standby. */
-    @Internal
     REPLAY,
-    @Internal
     CHECKPOINTER,
-    @Internal
     POOLER,
-    @Internal
     CONSUL_AGENT
   }
 
@@ -102,7 +97,6 @@ public sealed interface StepAction {
   record ReplaceAgent(Target target, AgentPlan.Kind by) implements Request {}
 
   /** Asks the agents to perform a switchover or a restart when {@code in} has passed. */
-  @Internal
   record Schedule(Request request, Duration in) implements Request {}
 
   record Maintenance(boolean on) implements Request {}

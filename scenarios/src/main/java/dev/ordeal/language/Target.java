@@ -1,7 +1,6 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.fault.FaultType;
-import dev.ordeal.names.Internal;
 import java.util.List;
 
 /** The target of a step, resolved when the step runs. */
@@ -57,7 +56,6 @@ public sealed interface Target {
     /** All members except the other end, as an end of links. */
     EVERYTHING_ELSE,
     /** The members that have the virtual address. */
-    @Internal
     ADDRESS_HOLDER
   }
 }

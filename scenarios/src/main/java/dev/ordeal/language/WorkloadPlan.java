@@ -2,7 +2,6 @@ package dev.ordeal.language;
 
 import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.environment.HttpApplication;
-import dev.ordeal.names.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,10 +33,9 @@ public record WorkloadPlan(
     boolean besideNodes,
     Optional<IdleClients> idle,
     Optional<ApplicationLoad> application,
-    @Internal List<BackgroundJob> background,
-    @Internal Optional<ConsumerPlan> consumer) {
+    List<BackgroundJob> background,
+    Optional<ConsumerPlan> consumer) {
 
-  @Internal
   public WorkloadPlan {
     background = List.copyOf(background);
   }
@@ -73,36 +71,6 @@ public record WorkloadPlan(
         Optional.empty());
   }
 
-  /**
-   * @deprecated use the canonical constructor, which takes idle clients and an application
-   */
-  @Deprecated
-  public WorkloadPlan(
-      double writesPerSecond,
-      int writers,
-      double readsPerSecond,
-      int readers,
-      double registersPerSecond,
-      int registers,
-      int longSessions,
-      Duration statementLimit,
-      Reconnect reconnect,
-      boolean besideNodes) {
-    this(
-        writesPerSecond,
-        writers,
-        readsPerSecond,
-        readers,
-        registersPerSecond,
-        registers,
-        longSessions,
-        statementLimit,
-        reconnect,
-        besideNodes,
-        Optional.empty(),
-        Optional.empty());
-  }
-
   /** A plan with clients that log in one after another. */
   public WorkloadPlan(
       double writesPerSecond,
@@ -135,14 +103,6 @@ public record WorkloadPlan(
    */
   public record IdleClients(int count, Duration interval, Duration loginLimit) {
     static final Duration USUAL_LOGIN_LIMIT = Duration.ofSeconds(10);
-
-    /**
-     * @deprecated use the canonical constructor, which takes the limit for logins
-     */
-    @Deprecated
-    public IdleClients(int count, Duration interval) {
-      this(count, interval, USUAL_LOGIN_LIMIT);
-    }
   }
 
   /**

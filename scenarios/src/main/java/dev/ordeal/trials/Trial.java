@@ -16,7 +16,6 @@ import dev.ordeal.evidence.RunWriter;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.language.WorkloadPlan;
-import dev.ordeal.names.Internal;
 import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.World;
 import java.io.IOException;
@@ -174,7 +173,6 @@ public final class Trial {
     }
 
     /** Computes the safety facts. */
-    @Internal
     public RunSafety safety() {
       return RunSafety.of(evidence, judgement.verdicts());
     }

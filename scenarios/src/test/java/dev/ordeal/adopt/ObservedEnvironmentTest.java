@@ -250,7 +250,8 @@ class ObservedEnvironmentTest {
 
     assertThat(plan.diskMegabytes()).isEqualTo(2048);
     assertThat(plan.compose().orElseThrow().draft()).isFalse();
-    assertThat(plan.compose().orElseThrow().logins().clients().password()).isEqualTo("a,b} \"c\"");
+    assertThat(plan.compose().orElseThrow().logins().workload().orElseThrow().password())
+        .isEqualTo("a,b} \"c\"");
     assertThat(adoption(ONE_PROXY).summary().toString()).doesNotContain("a,b}");
   }
 

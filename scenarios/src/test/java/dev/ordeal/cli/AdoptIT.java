@@ -127,7 +127,7 @@ class AdoptIT {
                     + " } }")
                 .formatted(reference));
     return EnvironmentReader.read(environment, problems)
-        .map(plan -> plan.compose().orElseThrow().logins().clients().password());
+        .map(plan -> plan.compose().orElseThrow().logins().workload().orElseThrow().password());
   }
 
   @Test

@@ -94,7 +94,7 @@ class EnvironmentInRunFolderTest {
 
     var original = scenario(folder.resolve("own.yaml")).plan();
     var compose = original.compose().orElseThrow();
-    assertThat(compose.logins().clients().password()).isEqualTo("made-up-owner");
+    assertThat(compose.logins().workload().orElseThrow().password()).isEqualTo("made-up-owner");
     assertThat(compose.members()).containsOnlyKeys("east", "west", "store", "door");
     assertThat(compose.keyPrefix()).contains("/service/shop/");
     assertThat(kept).content().doesNotContain("made-up-owner");

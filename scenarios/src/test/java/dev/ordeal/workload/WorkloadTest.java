@@ -19,6 +19,7 @@ import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -274,7 +275,19 @@ class WorkloadTest {
     var sessions = new AtomicInteger();
     simulate(load -> {
       var clients =
-          new WorkloadPlan(100, 100, 0, 4, 0, 3, 0, Duration.ofMillis(300), reconnect, false);
+          new WorkloadPlan(
+              100,
+              100,
+              0,
+              4,
+              0,
+              3,
+              0,
+              Duration.ofMillis(300),
+              reconnect,
+              false,
+              Optional.empty(),
+              Optional.empty());
       Workload workload = load.start(clients);
       load.advance(2000);
       load.database().setMode(Mode.REFUSING);

@@ -1,6 +1,5 @@
 package dev.ordeal.environment;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.yaml.Position;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,6 @@ import java.util.TreeMap;
  * @param kind its key in the scenario language
  * @param settings the variables for {@code docker/postgres/background-work}
  */
-@Internal
 public record BackgroundJob(Position position, String kind, Map<String, String> settings) {
   public BackgroundJob {
     settings = new TreeMap<>(settings);

@@ -1,6 +1,5 @@
 package dev.ordeal.environment;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Scalars;
 
@@ -45,7 +44,6 @@ public sealed interface Component {
   }
 
   /** The startup process of a standby, which replays WAL and carries out a promotion. */
-  @Internal
   record Replay(NodeName host) implements Component {
     @Override
     public String toString() {
@@ -54,7 +52,6 @@ public sealed interface Component {
   }
 
   /** The process that writes checkpoints, and that turns the wait for standbys on and off. */
-  @Internal
   record Checkpointer(NodeName host) implements Component {
     @Override
     public String toString() {
@@ -82,7 +79,6 @@ public sealed interface Component {
   }
 
   /** A further program of a node, which nothing restarts. */
-  @Internal
   record Daemon(NodeName host, Program program) implements Component {
     public enum Program {
       POOLER,

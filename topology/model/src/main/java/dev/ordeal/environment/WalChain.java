@@ -1,6 +1,5 @@
 package dev.ordeal.environment;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.Lsn;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.stream.Stream;
  *
  * @param history the primary's history file of that segment's timeline
  */
-@Internal
 public record WalChain(String history, String lastSegment) {
   private static final int SEGMENT_BITS = 24;
   private static final int SEGMENTS_IN_LOG = 256;

@@ -65,7 +65,7 @@ class CopyAddressesTest {
                 new ComposePlan(
                     compose.file(),
                     List.of(),
-                    compose.variables(),
+                    compose.variableFiles().stream().findFirst(),
                     members,
                     compose.keyPrefix(),
                     compose.logins())),
@@ -171,12 +171,15 @@ class CopyAddressesTest {
         plan.nodes(),
         plan.replication(),
         plan.store(),
-        plan.route().proxies().getFirst(),
+        plan.route(),
         plan.agent(),
         plan.parameters(),
         plan.diskMegabytes(),
         false,
-        java.util.Optional.of(compose));
+        java.util.Optional.of(compose),
+        plan.images(),
+        plan.security(),
+        plan.pooler());
   }
 
   private static CopyAddresses addresses(

@@ -4,7 +4,6 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.configuration.HaproxyFile.Line;
 import dev.ordeal.environment.configuration.HaproxyFile.Section;
 import dev.ordeal.environment.configuration.HaproxyFile.Word;
-import dev.ordeal.names.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -132,12 +131,10 @@ public record HaproxyRoute(
   }
 
   /** Whether a server has PgBouncer's usual port, or it or its section is named after PgBouncer. */
-  @Internal
   public boolean leadsToPooler() {
     return sides().stream().map(Side::backend).anyMatch(HaproxyRoute::leadsToPooler);
   }
 
-  @Internal
   public static boolean leadsToPooler(Section backend) {
     return HaproxyServer.of(backend).stream()
         .anyMatch(server ->

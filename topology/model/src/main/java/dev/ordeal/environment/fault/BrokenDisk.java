@@ -1,10 +1,8 @@
 package dev.ordeal.environment.fault;
 
 import dev.ordeal.environment.Component;
-import dev.ordeal.names.Internal;
 
 /** The disk of a node or store member blocks all writes, or else fails with I/O errors. */
-@Internal
 public record BrokenDisk(Component component, boolean hangs) implements Fault.OnComponent {
   @Override
   public FaultType type() {

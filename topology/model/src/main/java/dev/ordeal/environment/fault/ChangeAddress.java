@@ -1,10 +1,8 @@
 package dev.ordeal.environment.fault;
 
 import dev.ordeal.environment.Component;
-import dev.ordeal.names.Internal;
 
 /** Nodes and store members reach a member only after they have looked up its name again. */
-@Internal
 public record ChangeAddress(Component component) implements Fault.OnComponent {
   @Override
   public FaultType type() {

@@ -1,6 +1,5 @@
 package dev.ordeal.environment.fault;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,7 +9,6 @@ import java.util.TreeMap;
  *
  * @param settings the top-level keys of {@code patroni.yml}, with their values as YAML
  */
-@Internal
 public record ConfigureAgent(NodeName node, SortedMap<String, String> settings)
     implements Fault.OnNode {
   public ConfigureAgent {

@@ -1,10 +1,8 @@
 package dev.ordeal.environment.fault;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 
 /** Lookups of other members fail on a node; its open connections continue. */
-@Internal
 public record CutDns(NodeName node) implements Fault.OnNode {
   @Override
   public FaultType type() {

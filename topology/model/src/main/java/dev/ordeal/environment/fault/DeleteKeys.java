@@ -1,6 +1,5 @@
 package dev.ordeal.environment.fault;
 
-import dev.ordeal.names.Internal;
 import java.util.List;
 
 /**
@@ -29,7 +28,6 @@ public record DeleteKeys(Keys keys) implements Fault.OnKeys {
     INITIALIZE("initialize"),
     FAILOVER("failover"),
     HISTORY("history"),
-    @Internal
     TIMELINE("timeline"),
     STATUS("status"),
     SYNC("sync"),

@@ -1,6 +1,5 @@
 package dev.ordeal.environment.fault;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import java.util.Optional;
 
@@ -11,7 +10,6 @@ import java.util.Optional;
  * @param share of the calls of each affected kind, from 0 to 1
  * @param only these calls are refused, and no others disturbed
  */
-@Internal
 public record DisturbCalls(NodeName node, double share, Optional<Calls> only)
     implements Fault.OnNode {
   /** Calls that can be refused alone. */

@@ -1,7 +1,6 @@
 package dev.ordeal.environment.fault;
 
 import dev.ordeal.environment.plan.EnvironmentKind;
-import dev.ordeal.names.Internal;
 import dev.ordeal.promises.Capability;
 import java.util.List;
 import java.util.Optional;
@@ -54,39 +53,28 @@ public enum FaultType {
   SLOW_ARCHIVE("slow-archive", "The WAL archive answers a node late.", "", End.HEAL),
   SQL("sql", "Runs statements on a node's server, as the superuser.", "", End.HEAL),
   EXEC("exec", "Runs a shell script in a member's container.", "", End.HEAL),
-  @Internal
   DISTURB_CALLS(
       "disturb-calls", "In simulation, calls of a node's agent fail or take long.", "", End.HEAL),
-  @Internal
   WRITE_KEY("write-key", "A key of the cluster is written from outside.", "", End.AGENTS),
-  @Internal
   STORE_SNAPSHOT(
       "store-snapshot",
       "In simulation, a snapshot of the store is taken or restored.",
       "",
       End.AGENTS),
-  @Internal
   HANG_DISK("hang-disk", "Every write to the disk of a node or store member blocks.", "", End.HEAL),
-  @Internal
   FAIL_DISK(
       "fail-disk", "The disk of a node or store member answers with I/O errors.", "", End.HEAL),
-  @Internal
   LIMIT_CPU("limit-cpu", "A member gets at most this share of one CPU.", "", End.HEAL),
-  @Internal
   LIMIT_MEMORY(
       "limit-memory", "The kernel kills a process if a member needs more memory.", "", End.HEAL),
-  @Internal
   CUT_DNS("cut-dns", "A node cannot resolve the names of other members.", "", End.HEAL),
-  @Internal
   CHANGE_ADDRESS(
       "change-address",
       "A node or store member gets a new address, and the old one falls silent.",
       "",
       End.HEAL),
-  @Internal
   CONFIGURE_AGENT(
       "configure-agent", "An agent reloads its local configuration with changes.", "", End.HEAL),
-  @Internal
   FOREIGN_RECEIVER(
       "foreign-receiver",
       "A program that is no member streams from a node's server.",
@@ -145,7 +133,6 @@ public enum FaultType {
   }
 
   /** What an environment has to offer for it. */
-  @Internal
   public Capability need() {
     return switch (this) {
       case POWER_OFF, KILL, STOP, RESTART, PAUSE -> Capability.PROCESS_CONTROL;

@@ -1,6 +1,5 @@
 package dev.ordeal.environment.fault;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 
 /**
@@ -9,7 +8,7 @@ import dev.ordeal.names.NodeName;
  */
 public record FillDisk(NodeName node) implements Fault.OnNode {
   /** Part of the message if a node cannot have this fault. */
-  @Internal public static final String NO_VOLUME = "is not on a volume";
+  public static final String NO_VOLUME = "is not on a volume";
 
   @Override
   public FaultType type() {

@@ -1,6 +1,5 @@
 package dev.ordeal.environment.fault;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 
 /**
@@ -9,7 +8,6 @@ import dev.ordeal.names.NodeName;
  *
  * @param name its {@code application_name}
  */
-@Internal
 public record ForeignReceiver(NodeName node, String name, Kind kind) implements Fault.OnNode {
   /** Like {@code pg_receivewal} or like {@code pg_recvlogical}. */
   public enum Kind {

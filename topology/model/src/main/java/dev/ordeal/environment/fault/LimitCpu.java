@@ -1,10 +1,8 @@
 package dev.ordeal.environment.fault;
 
 import dev.ordeal.environment.Component;
-import dev.ordeal.names.Internal;
 
 /** All processes of a member together get at most {@code share} of one CPU. */
-@Internal
 public record LimitCpu(Component component, double share) implements Fault.OnComponent {
   @Override
   public FaultType type() {

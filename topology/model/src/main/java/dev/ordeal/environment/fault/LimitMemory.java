@@ -1,10 +1,8 @@
 package dev.ordeal.environment.fault;
 
 import dev.ordeal.environment.Component;
-import dev.ordeal.names.Internal;
 
 /** A member may use only {@code spareBytes} more memory than it does now. */
-@Internal
 public record LimitMemory(Component component, long spareBytes) implements Fault.OnComponent {
   @Override
   public FaultType type() {

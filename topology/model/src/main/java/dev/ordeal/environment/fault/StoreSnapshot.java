@@ -1,13 +1,11 @@
 package dev.ordeal.environment.fault;
 
-import dev.ordeal.names.Internal;
 import java.util.List;
 
 /**
  * A snapshot of the store is taken, or all members are restarted from the latest one, with its
  * older keys and revisions. Only the simulation can apply it.
  */
-@Internal
 public record StoreSnapshot(Use use) implements Fault.OnKeys {
   /** What is done with the snapshot. */
   public enum Use {

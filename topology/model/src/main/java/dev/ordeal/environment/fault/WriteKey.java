@@ -1,6 +1,5 @@
 package dev.ordeal.environment.fault;
 
-import dev.ordeal.names.Internal;
 import java.util.List;
 
 /**
@@ -9,7 +8,6 @@ import java.util.List;
  *
  * @param key relative to the cluster's path
  */
-@Internal
 public record WriteKey(String key, String value) implements Fault.OnKeys {
   @Override
   public FaultType type() {

@@ -1,6 +1,5 @@
 package dev.ordeal.environment.plan;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Scalars;
 import java.time.Duration;
@@ -91,7 +90,6 @@ public record AgentPlan(
   }
 
   /** Whether a failover may choose {@code node}. */
-  @Internal
   public boolean canBePromoted(NodeName node) {
     return isEligible(node, "nofailover", "failover_priority");
   }

@@ -1,7 +1,6 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.compose.ComposeProject;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,8 +34,7 @@ public record ComposePlan(
     Optional<String> database,
     boolean draft,
     List<NodeName> storeGateways,
-    @Internal List<String> untested) {
-  @Internal
+    List<String> untested) {
   public ComposePlan {
     if (files.isEmpty()) {
       throw new IllegalArgumentException("a Compose project needs at least one file");
@@ -104,16 +102,6 @@ public record ComposePlan(
   }
 
   /**
-   * The first file with variables.
-   *
-   * @deprecated there may be several {@link #variableFiles}
-   */
-  @Deprecated
-  public Optional<Path> variables() {
-    return variableFiles.stream().findFirst();
-  }
-
-  /**
    * A service of the compose file.
    *
    * @param service its name there
@@ -145,17 +133,6 @@ public record ComposePlan(
     public Logins(
         DatabaseLogin clients, Optional<DatabaseLogin> superuser, Optional<ApiLogin> restApi) {
       this(Optional.of(clients), superuser, restApi);
-    }
-
-    /**
-     * The login of the clients.
-     *
-     * @throws java.util.NoSuchElementException if none is given
-     * @deprecated the {@link #workload} may be left to discovery
-     */
-    @Deprecated
-    public DatabaseLogin clients() {
-      return workload.orElseThrow();
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.ordeal.environment.plan;
 
-import dev.ordeal.names.Internal;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  *
  * @param options by libpq's keywords; those that only the JDBC driver has keep their names
  */
-@Internal
 public record DatabaseUrl(SortedMap<String, String> options) {
   public static final String PASSWORD = "password";
   public static final String TARGET = "target_session_attrs";

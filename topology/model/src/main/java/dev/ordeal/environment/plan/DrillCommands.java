@@ -1,6 +1,5 @@
 package dev.ordeal.environment.plan;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
@@ -22,7 +21,6 @@ import java.util.Optional;
  * @param limit of each command
  * @param storeHealth URLs to check before each fault; empty if the file does not say
  */
-@Internal
 public record DrillCommands(
     Path file,
     Map<String, String> hosts,

@@ -1,10 +1,8 @@
 package dev.ordeal.environment.plan;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.yaml.Scalars;
 
 /** All that a drill can do to a cluster that already runs. Its owner allows each one separately. */
-@Internal
 public enum DrillFault {
   POWER_OFF(
       "a node stops answering; it may lose commits that no replica has, and its watchdog may reset"

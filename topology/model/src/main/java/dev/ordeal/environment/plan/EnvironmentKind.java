@@ -3,7 +3,6 @@ package dev.ordeal.environment.plan;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.AgentPlan.Kind;
 import dev.ordeal.environment.plan.Replication.Mode;
-import dev.ordeal.names.Internal;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problem;
@@ -12,7 +11,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** What runs a plan, and which capabilities it offers for that plan. */
-@Internal
 public enum EnvironmentKind {
   /** Containers that Ordeal builds from the plan. */
   BUILT("is not supported in containers", "choose another environment"),

@@ -3,7 +3,6 @@ package dev.ordeal.environment.plan;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.configuration.ImportedProxy;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import java.util.List;
@@ -41,10 +40,9 @@ public record EnvironmentPlan(
     Images images,
     ConnectionSecurity security,
     Optional<PoolerPlan> pooler,
-    @Internal StoragePlan storage,
-    @Internal Optional<VirtualAddressPlan> virtualAddress,
-    @Internal Optional<ExistingPlan> existing) {
-  @Internal
+    StoragePlan storage,
+    Optional<VirtualAddressPlan> virtualAddress,
+    Optional<ExistingPlan> existing) {
   public EnvironmentPlan {
     nodes = List.copyOf(nodes);
     parameters = new TreeMap<>(parameters);
@@ -84,84 +82,13 @@ public record EnvironmentPlan(
         Optional.empty());
   }
 
-  /**
-   * @deprecated use the canonical constructor, which takes a route, images and security settings
-   */
-  @Deprecated
-  public EnvironmentPlan(
-      String name,
-      List<NodeName> nodes,
-      Replication replication,
-      StorePlan store,
-      ProxyPlan proxy,
-      AgentPlan agent,
-      SortedMap<String, String> parameters,
-      int diskMegabytes,
-      boolean skewableClocks,
-      Optional<ComposePlan> compose) {
-    this(
-        name,
-        nodes,
-        replication,
-        store,
-        ClientRoute.through(List.of(proxy)),
-        agent,
-        parameters,
-        diskMegabytes,
-        skewableClocks,
-        compose,
-        Images.configured(),
-        ConnectionSecurity.NONE,
-        Optional.empty());
-  }
-
-  /**
-   * @deprecated use the canonical constructor, which takes a route, images and security settings
-   */
-  @Deprecated
-  public EnvironmentPlan(
-      String name,
-      List<NodeName> nodes,
-      Replication replication,
-      StorePlan store,
-      ProxyPlan proxy,
-      AgentPlan agent,
-      SortedMap<String, String> parameters,
-      int diskMegabytes,
-      boolean skewableClocks) {
-    this(
-        name,
-        nodes,
-        replication,
-        store,
-        proxy,
-        agent,
-        parameters,
-        diskMegabytes,
-        skewableClocks,
-        Optional.empty());
-  }
-
-  /**
-   * The first proxy.
-   *
-   * @throws java.util.NoSuchElementException if the route has none
-   * @deprecated a {@link #route} has any number of proxies
-   */
-  @Deprecated
-  public ProxyPlan proxy() {
-    return route.proxies().getFirst();
-  }
-
   /** What runs this plan, unless it is simulated. */
-  @Internal
   public EnvironmentKind kind() {
     return existing.isPresent()
         ? EnvironmentKind.EXISTING
         : compose.isPresent() ? EnvironmentKind.COPY : EnvironmentKind.BUILT;
   }
 
-  @Internal
   public boolean offers(Capability capability) {
     return kind().offers(capability, this);
   }

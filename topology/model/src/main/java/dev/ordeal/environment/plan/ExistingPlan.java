@@ -1,6 +1,5 @@
 package dev.ordeal.environment.plan;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import java.util.List;
 import java.util.Objects;
@@ -14,7 +13,6 @@ import java.util.SortedMap;
  * @param cluster its name; empty if it is only observed
  * @param members none if only the route is known
  */
-@Internal
 public record ExistingPlan(
     Optional<String> cluster,
     Optional<String> systemIdentifier,

@@ -1,7 +1,6 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.configuration.ImportedProxy;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,37 +34,6 @@ public record ProxyPlan(
     Connections connections,
     Optional<ImportedProxy> imported,
     ProxyOptions options) {
-  /**
-   * @deprecated use the canonical constructor, which takes options
-   */
-  @Deprecated
-  public ProxyPlan(
-      NodeName name,
-      Balance balance,
-      Check check,
-      Duration checkInterval,
-      int fall,
-      int rise,
-      boolean shutdownSessions,
-      long maximumLagBytes,
-      CheckTimes checkTimes,
-      Connections connections,
-      Optional<ImportedProxy> imported) {
-    this(
-        name,
-        balance,
-        check,
-        checkInterval,
-        fall,
-        rise,
-        shutdownSessions,
-        maximumLagBytes,
-        checkTimes,
-        connections,
-        imported,
-        ProxyOptions.USUAL);
-  }
-
   /** With Ordeal's own configuration. */
   public ProxyPlan(
       NodeName name,
@@ -202,7 +170,6 @@ public record ProxyPlan(
    * handshake of every check, whatever the timeout of checks, so a short one marks a busy node
    * down.
    */
-  @Internal
   public Duration checkIntervalWhileUp(ConnectionSecurity security) {
     return security.tls().isPresent() && checkInterval.compareTo(LEAST_INTERVAL_WITH_TLS) < 0
         ? LEAST_INTERVAL_WITH_TLS

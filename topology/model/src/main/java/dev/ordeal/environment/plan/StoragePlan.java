@@ -1,6 +1,5 @@
 package dev.ordeal.environment.plan;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Located;
@@ -15,7 +14,6 @@ import java.util.Optional;
  *
  * @param data the content of the database {@value #DATABASE}; empty if there is no such database
  */
-@Internal
 public record StoragePlan(Medium medium, Optional<Data> data) {
   public static final String DATABASE = "data";
   public static final StoragePlan USUAL = new StoragePlan(Medium.MEMORY, Optional.empty());

@@ -1,12 +1,10 @@
 package dev.ordeal.environment.plan;
 
-import dev.ordeal.names.Internal;
 import dev.ordeal.yaml.Position;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Recognizes the files of a run folder, which must open even if they could no longer be run. */
-@Internal
 public final class StoredInput {
   private StoredInput() {}
 

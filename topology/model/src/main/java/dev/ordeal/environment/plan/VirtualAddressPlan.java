@@ -1,7 +1,6 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.Link;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Field;
@@ -21,7 +20,6 @@ import java.util.function.UnaryOperator;
  * @param address that of a Compose project; Ordeal chooses its own
  * @param interval of the advertisements and health checks of Ordeal's keepalived
  */
-@Internal
 public record VirtualAddressPlan(Optional<String> address, Duration interval) {
   private static final String OCTET = "(25[0-5]|(2[0-4]|1\\d|[1-9]?)\\d)";
   private static final Field<String> ADDRESS =

@@ -10,7 +10,6 @@ import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Recorder;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,7 +114,6 @@ public interface Environment extends AutoCloseable {
    *
    * @throws UnsupportedProject if one of them fails
    */
-  @Internal
   default BackgroundJob.Running startBackground(List<BackgroundJob> jobs) {
     throw new EnvironmentFailed("this environment cannot run background work");
   }

@@ -1,7 +1,6 @@
 package dev.ordeal.environment.running;
 
 import dev.ordeal.evidence.Event;
-import dev.ordeal.names.Internal;
 import java.util.Optional;
 
 /** A test or a reading of a running environment, beyond what the sensors sample. */
@@ -19,14 +18,11 @@ public sealed interface Inspection {
   record ProxyCounters() implements Inspection {}
 
   /** Reads all stored data of a settled cluster. */
-  @Internal
   record Integrity(Event.IntegrityChecked.Subject subject) implements Inspection {}
 
   /** Reads the CPU time that a hypervisor has withheld since the environment became steady. */
-  @Internal
   record StealTime() implements Inspection {}
 
   /** Reads once what decides whether a leader could be elected. */
-  @Internal
   record Election() implements Inspection {}
 }

@@ -1,7 +1,6 @@
 package dev.ordeal.environment.running;
 
 import dev.ordeal.environment.plan.AgentPlan;
-import dev.ordeal.names.Internal;
 import dev.ordeal.names.NodeName;
 import java.time.Instant;
 import java.util.Optional;
@@ -50,7 +49,6 @@ public sealed interface Operation {
   }
 
   /** A {@link Switchover} or {@link RestartServer} that the agents perform at a later time. */
-  @Internal
   record Scheduled(Operation operation, Instant at) implements Operation {
     @Override
     public String yamlName() {

@@ -49,27 +49,27 @@ public final class ComposePlans {
         new Replication(Replication.Mode.ASYNCHRONOUS, 0, 1_048_576),
         new StorePlan(
             names("etcd1", "etcd2", "etcd3"), Duration.ofMillis(100), Duration.ofSeconds(1), true),
-        new ProxyPlan(
-            new NodeName("haproxy"),
-            ProxyPlan.Balance.ROUND_ROBIN,
-            ProxyPlan.Check.HTTP,
-            Duration.ofSeconds(3),
-            3,
-            2,
-            true,
-            0),
+        ClientRoute.through(
+            List.of(
+                new ProxyPlan(
+                    new NodeName("haproxy"),
+                    ProxyPlan.Balance.ROUND_ROBIN,
+                    ProxyPlan.Check.HTTP,
+                    Duration.ofSeconds(3),
+                    3,
+                    2,
+                    true,
+                    0))),
         AgentPlan.usual(AgentPlan.Kind.PATRONI),
         new TreeMap<>(),
         1024,
         false,
         Optional.of(
             new ComposePlan(
-                file,
-                List.of(),
-                Optional.empty(),
-                members,
-                Optional.of("/service/demo/"),
-                logins)));
+                file, List.of(), Optional.empty(), members, Optional.of("/service/demo/"), logins)),
+        Images.configured(),
+        ConnectionSecurity.NONE,
+        Optional.empty());
   }
 
   private static Member member(String service, int... ports) {

@@ -4,6 +4,7 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Problems;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -36,15 +37,17 @@ public final class Plans {
         names("node", 3),
         replication,
         new StorePlan(names("etcd", 3), Duration.ofMillis(50), Duration.ofMillis(500), true),
-        new ProxyPlan(
-            new NodeName("proxy1"),
-            ProxyPlan.Balance.ROUND_ROBIN,
-            ProxyPlan.Check.HTTP,
-            Duration.ofSeconds(1),
-            2,
-            1,
-            true,
-            0),
+        ClientRoute.through(
+            List.of(
+                new ProxyPlan(
+                    new NodeName("proxy1"),
+                    ProxyPlan.Balance.ROUND_ROBIN,
+                    ProxyPlan.Check.HTTP,
+                    Duration.ofSeconds(1),
+                    2,
+                    1,
+                    true,
+                    0))),
         new AgentPlan(
             AgentPlan.Kind.PATRONI,
             Duration.ofSeconds(20),
@@ -54,7 +57,11 @@ public final class Plans {
             new TreeMap<>()),
         new TreeMap<>(),
         256,
-        false);
+        false,
+        Optional.empty(),
+        Images.configured(),
+        ConnectionSecurity.NONE,
+        Optional.empty());
   }
 
   private static List<NodeName> names(String prefix, int count) {
