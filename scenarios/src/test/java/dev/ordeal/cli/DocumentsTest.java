@@ -47,6 +47,7 @@ class DocumentsTest {
           "ExecStartPre",
           "LimitMEMLOCK",
           "LimitNOFILE",
+          "PostgreSQL",
           "RequiresMountsFor",
           "TasksMax",
           "TimeoutSec",
@@ -80,7 +81,7 @@ class DocumentsTest {
         calls++;
         String words = call.group(1).strip();
         try {
-          if (!words.contains(" ")) {
+          if (words.matches("[a-z]+")) {
             // A verb by itself is no call.
             words += " --help";
           }

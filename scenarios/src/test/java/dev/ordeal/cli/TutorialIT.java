@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,22 +25,18 @@ class TutorialIT {
     Files.writeString(
         Files.createDirectories(HOME.resolve("target")).resolve("launcher.stamp"), "\n");
     Path output = folder.resolve("output");
-    List<String> blocks =
-        Pattern.compile("(?ms)^```sh\n(.*?)^```$")
-            .matcher(Files.readString(HOME.resolve("docs/tutorial.md")))
-            .results()
-            .map(block -> block.group(1))
-            .toList();
-    for (String block : blocks) {
+    var examples = PageExamples.of(HOME.resolve("docs/tutorial.md"));
+    examples.writeFiles(folder);
+    for (PageExamples.Command command : examples.commands()) {
       Process shell =
-          new ProcessBuilder("timeout", "15m", "bash", "-ec", block)
+          new ProcessBuilder("timeout", "15m", "bash", "-c", command.line())
               .directory(folder.toFile())
               .redirectErrorStream(true)
               .redirectOutput(output.toFile())
               .start();
       assertThat(shell.waitFor())
-          .as("%s%s", block, Files.readString(output))
-          .isEqualTo(block.contains("# exit code 1") ? 1 : 0);
+          .as("%s%n%s", command.line(), Files.readString(output))
+          .isEqualTo(command.exitCode());
     }
     assertThat(output).content().contains("synchronous_mode", "Confirmed on a copy.");
   }

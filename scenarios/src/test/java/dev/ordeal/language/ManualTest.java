@@ -36,6 +36,11 @@ import org.junit.jupiter.api.TestFactory;
 class ManualTest {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
   private static final Path SCENARIOS = HOME.resolve("docs/scenarios.md");
+  private static final Path WORKLOAD = HOME.resolve("docs/workload.md");
+  private static final Path STEPS = HOME.resolve("docs/steps.md");
+  private static final Path FAULTS = HOME.resolve("docs/faults.md");
+  private static final Path PROMISES = HOME.resolve("docs/promises.md");
+  private static final Path APPLICABILITY = HOME.resolve("docs/applicability.md");
   private static final Path ENVIRONMENTS = HOME.resolve("docs/environments.md");
   private static final Path COPIES = HOME.resolve("docs/compose.md");
   private static final Path STORES = HOME.resolve("docs/stores.md");
@@ -66,7 +71,19 @@ class ManualTest {
   Stream<DynamicTest> every_example_can_be_read() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
     for (Path page :
-        List.of(SCENARIOS, ENVIRONMENTS, COPIES, STORES, PRODUCTION, BUSY, APPLICATIONS)) {
+        List.of(
+            SCENARIOS,
+            WORKLOAD,
+            STEPS,
+            FAULTS,
+            PROMISES,
+            APPLICABILITY,
+            ENVIRONMENTS,
+            COPIES,
+            STORES,
+            PRODUCTION,
+            BUSY,
+            APPLICATIONS)) {
       String text = Files.readString(page);
       List<MatchResult> examples = EXAMPLE.matcher(text).results().toList();
       assertThat(examples).isNotEmpty();
@@ -93,7 +110,7 @@ class ManualTest {
   Stream<DynamicTest> every_promise_has_a_line_with_its_forms() throws IOException {
     List<MatchResult> lines =
         PROMISE
-            .matcher(Files.readString(SCENARIOS))
+            .matcher(Files.readString(PROMISES))
             .results()
             .filter(line -> Promises.names().contains(line.group(1)))
             .toList();
@@ -122,7 +139,7 @@ class ManualTest {
   void no_verb_is_without_an_example() throws IOException {
     String examples =
         EXAMPLE
-            .matcher(Files.readString(SCENARIOS))
+            .matcher(Files.readString(STEPS) + Files.readString(FAULTS))
             .results()
             .map(example -> example.group(1))
             .collect(Collectors.joining());
@@ -138,8 +155,10 @@ class ManualTest {
       keys.remove("environment");
     }
     Set<String> missing = missing(schema, SCENARIOS);
-    missing.retainAll(missing(schema, APPLICATIONS));
-    missing.retainAll(missing(schema, BUSY));
+    for (Path page :
+        List.of(WORKLOAD, STEPS, FAULTS, PROMISES, APPLICABILITY, APPLICATIONS, BUSY)) {
+      missing.retainAll(missing(schema, page));
+    }
     assertThat(missing).isEmpty();
   }
 
@@ -192,7 +211,9 @@ class ManualTest {
 
   /** Each key that is not within another, with all that it says. */
   private static Stream<String> topLevel(String file) {
-    return TOP_LEVEL_KEY.splitAsStream(file).filter(part -> !part.isBlank());
+    return TOP_LEVEL_KEY
+        .splitAsStream(file)
+        .filter(part -> !part.isBlank() && !part.startsWith("#"));
   }
 
   private static String key(String part) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class WhatWorksWhereTest {
   private static final Path MANUAL =
-      Path.of(System.getProperty("ordeal.home"), "docs/scenarios.md");
+      Path.of(System.getProperty("ordeal.home"), "docs/applicability.md");
   private static final String HEADER =
       "| word | needs | Ordeal's containers | Compose copy | simulation |\n";
   private static final Position PLACE = new Position("s.yaml", 1, 1);
