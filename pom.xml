@@ -34,27 +34,27 @@
     <maven.compiler.release>25</maven.compiler.release>
 
     <!-- Libraries -->
-    <allure.version>2.35.3</allure.version>
-    <archunit.version>1.5.0</archunit.version>
-    <ascii-table.version>1.12.1</ascii-table.version>
+    <allure.version>2.35.5</allure.version>
+    <archunit.version>1.5.1</archunit.version>
+    <ascii-table.version>1.13.0</ascii-table.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <common-protos.version>2.64.1</common-protos.version>
+    <common-protos.version>2.85.0</common-protos.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-lang3.version>3.20.0</commons-lang3.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <curator.version>5.9.0</curator.version>
-    <consul-client.version>1.12.1</consul-client.version>
-    <d3.version>7.9.0</d3.version>
-    <errorprone-annotations.version>2.47.0</errorprone-annotations.version>
+    <consul-client.version>1.12.2</consul-client.version>
+    <d3.version>7.9.2</d3.version>
+    <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <grpc.version>1.85.1</grpc.version>
-    <guava.version>33.6.0-jre</guava.version>
+    <grpc.version>1.86.0</grpc.version>
+    <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>3.1.8</jackson.version>
-    <jackson-annotations.version>2.22</jackson-annotations.version>
-    <jackson2.version>2.22.4</jackson2.version>
+    <jackson.version>3.3.1</jackson.version>
+    <jackson-annotations.version>2.23</jackson-annotations.version>
+    <jackson2.version>2.23.1</jackson2.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jfreechart.version>1.5.6</jfreechart.version>
@@ -62,38 +62,39 @@
     <jqwik.version>1.10.1</jqwik.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.4</junit.version>
-    <logback.version>1.6.6</logback.version>
-    <metrics.version>4.2.37</metrics.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <!-- Not JUnit 6: Ordeal's extension must run in projects that use JUnit 5. -->
+    <junit.version>5.14.5</junit.version>
+    <logback.version>1.6.10</logback.version>
+    <metrics.version>4.2.40</metrics.version>
+    <netty.version>4.2.22.Final</netty.version>
     <perfmark.version>0.27.0</perfmark.version>
     <picocli.version>4.7.7</picocli.version>
-    <postgresql.version>42.7.14</postgresql.version>
-    <protobuf.version>3.25.9</protobuf.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <snappy.version>1.1.10.8</snappy.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <toxiproxy-java.version>2.1.11</toxiproxy-java.version>
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
 
     <!-- Build -->
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <deploy-plugin.version>3.2.0</deploy-plugin.version>
-    <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
-    <extra-enforcer-rules.version>1.12.1</extra-enforcer-rules.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <extra-enforcer-rules.version>1.14.0</extra-enforcer-rules.version>
     <install-plugin.version>3.2.0</install-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
-    <license-plugin.version>2.7.1</license-plugin.version>
+    <license-plugin.version>2.11.0</license-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
-    <source-plugin.version>3.4.0</source-plugin.version>
-    <surefire-plugin.version>3.6.1</surefire-plugin.version>
+    <source-plugin.version>3.5.0</source-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
     <toolchains-plugin.version>3.3.0</toolchains-plugin.version>
 
     <allure.results.directory>${maven.multiModuleProjectDirectory}/target/allure-results</allure.results.directory>
@@ -284,12 +285,16 @@
         <version>${enforcer-plugin.version}</version>
         <executions>
           <execution>
-            <id>java</id>
+            <id>tools</id>
             <inherited>false</inherited>
             <phase>validate</phase>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>The build needs Maven 3.10 or later. Run ./mvnw instead of mvn; it downloads that version.</message>
+                </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[25,)</version>
                   <level>WARN</level>
@@ -418,7 +423,6 @@
                 <goals><goal>enforce</goal></goals>
                 <configuration>
                   <rules>
-                    <requireMavenVersion><version>[3.8.7,)</version></requireMavenVersion>
                     <dependencyConvergence/>
                     <requireUpperBoundDeps/>
                     <banDuplicateClasses><findAllDuplicates>true</findAllDuplicates><ignoreWhenIdentical>true</ignoreWhenIdentical></banDuplicateClasses>

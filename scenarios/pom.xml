@@ -43,7 +43,7 @@
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.kiwiproject</groupId><artifactId>consul-client</artifactId><scope>test</scope></dependency>
     <!-- For src/it/connection-pool, which is built from this build's repository. -->
-    <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.0.2</version><scope>test</scope></dependency>
+    <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.1.0</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -12,7 +12,7 @@
     <ordeal.version>1.0.0</ordeal.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
-    <surefire-plugin.version>3.6.1</surefire-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>
 
@@ -26,7 +26,7 @@
     <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
-      <version>7.0.2</version>
+      <version>7.1.0</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -12,7 +12,7 @@
     <ordeal.version>1.0.0</ordeal.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
-    <surefire-plugin.version>3.6.1</surefire-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
   </properties>
 
   <dependencies>

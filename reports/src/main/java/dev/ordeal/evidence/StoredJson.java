@@ -27,7 +27,7 @@ public final class StoredJson {
    * missing and unknown ones.
    */
   public static final JsonMapper LINES =
-      JsonMapper.builder()
+      builder()
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -40,7 +40,15 @@ public final class StoredJson {
   public static final JsonMapper INDENTED =
       LINES.rebuild().enable(SerializationFeature.INDENT_OUTPUT).build();
 
+  /** Reads a part of a file: ignores unknown fields, and refuses only missing primitive ones. */
+  public static final JsonMapper PARTIAL = builder().build();
+
   private StoredJson() {}
+
+  /** Starts a mapper that refuses a missing number or boolean. Use it to read any record. */
+  public static JsonMapper.Builder builder() {
+    return JsonMapper.builder().annotationIntrospector(new RequiredPrimitives());
+  }
 
   /**
    * The content of {@code file}.

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The run folders that a certification has kept, as a source for its certificate. */
 public final class KeptRuns {
@@ -96,8 +95,7 @@ public final class KeptRuns {
     }
     if (Files.isRegularFile(run.description())) {
       String world =
-          StoredJson.read(
-                  run.description(), JsonMapper.shared(), RunDescription.class, Event.SCHEMA)
+          StoredJson.read(run.description(), StoredJson.PARTIAL, RunDescription.class, Event.SCHEMA)
               .world();
       if (!world.equals(plan.world())) {
         throw Derivation.contradiction(
@@ -166,7 +164,7 @@ public final class KeptRuns {
   public static List<Verdict> recordedVerdicts(RunFolder run) {
     Path file = run.path().resolve(RunFolder.VERDICT);
     return Files.isRegularFile(file)
-        ? StoredJson.read(file, JsonMapper.shared(), StoredVerdict.class, 1).verdicts()
+        ? StoredJson.read(file, StoredJson.PARTIAL, StoredVerdict.class, 1).verdicts()
         : List.of();
   }
 }

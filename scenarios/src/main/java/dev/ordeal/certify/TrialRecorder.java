@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Makes the stored lines of finished trials.
@@ -131,7 +130,7 @@ record TrialRecorder(CertificationPlan plan, Path folder) {
       return Optional.empty();
     }
     RunDescription description =
-        StoredJson.read(file, JsonMapper.shared(), RunDescription.class, Event.SCHEMA);
+        StoredJson.read(file, StoredJson.PARTIAL, RunDescription.class, Event.SCHEMA);
     return Optional.of(
         new TestMachine(description.versions(), description.machine(), description.agentTiming()));
   }

@@ -71,7 +71,7 @@ public record ExplorationState(
 
   private static final String FILE = "exploration.json";
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      StoredJson.builder()
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
           .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE, EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)

@@ -30,7 +30,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The trials in folders of {@code trials} or {@code compare}, judged again from the evidence of
@@ -94,7 +93,7 @@ public record JudgedTrials(
       RunDescription run =
           StoredJson.read(
               new RunFolder(path).description(),
-              JsonMapper.shared(),
+              StoredJson.PARTIAL,
               RunDescription.class,
               Event.SCHEMA);
       trials.add(

@@ -32,7 +32,7 @@ public final class TrialResults {
   public static final String FILE = RepeatCommand.RESULTS;
   private static final int SCHEMA = 1;
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      StoredJson.builder()
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
           .enable(SerializationFeature.INDENT_OUTPUT)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)

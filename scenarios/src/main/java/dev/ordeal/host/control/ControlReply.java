@@ -1,5 +1,6 @@
 package dev.ordeal.host.control;
 
+import dev.ordeal.evidence.StoredJson;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -10,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param code the exit code; 0 for other replies
  */
 public record ControlReply(Kind kind, String text, int code) {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final JsonMapper JSON = StoredJson.PARTIAL;
 
   /** The kinds of reply. */
   public enum Kind {

@@ -1,5 +1,6 @@
 package dev.ordeal.environment.configuration;
 
+import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.yaml.JsonWriter;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Problems;
@@ -26,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 public record ImportedProxy(
     String sha256, ProxyModel model, SortedSet<String> overridden, Optional<HaproxyRoute> route) {
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
+      StoredJson.builder().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
 
   private record Stored(String sha256, ProxyModel model) {}
 
