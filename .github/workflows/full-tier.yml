@@ -46,6 +46,10 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.27"
+          cache: false
       - run: sudo apt-get update && sudo apt-get install --yes spin
       - run: .ci/full-tier run ${{ matrix.shard }}
       - name: Keep the results and run folders

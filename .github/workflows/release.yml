@@ -18,14 +18,18 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.27"
+          cache: false
       - name: Compare the tag with the version
         run: grep -Fx "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
       - name: Gate
-        run: docker/setup && mvn --batch-mode verify
+        run: docker/setup && ./mvnw --batch-mode verify
       - name: Build the packages
         run: .ci/release
       - name: Test the packages
-        run: .ci/release-test archive && .ci/release-test examples 56dfe591 && .ci/release-test spring 4.2.0
+        run: .ci/release-test archive && .ci/release-test examples 56dfe591 && .ci/release-test spring 4.2.1
       - name: Draft the release
         env:
           GH_TOKEN: ${{ github.token }}

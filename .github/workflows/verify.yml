@@ -22,10 +22,14 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.27"
+          cache: false
       - name: Build the images
         run: docker/setup
       - name: Gate
-        run: mvn --batch-mode verify
+        run: ./mvnw --batch-mode verify
       - name: Keep the results and run folders
         if: always()
         uses: actions/upload-artifact@v6

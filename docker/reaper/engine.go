@@ -76,11 +76,7 @@ func (e *engine) emptyNetworks(labels []string) {
 	}
 	var networks sync.WaitGroup
 	for _, id := range ids {
-		networks.Add(1)
-		go func() {
-			defer networks.Done()
-			e.emptyNetwork(id)
-		}()
+		networks.Go(func() { e.emptyNetwork(id) })
 	}
 	networks.Wait()
 }
@@ -105,20 +101,17 @@ func (e *engine) remove(kind string, labels []string) int {
 		log.Printf("cannot list %s: %v", kind, err)
 		return 1
 	}
-	done := make(chan struct{})
+	var removals sync.WaitGroup
 	for _, id := range ids {
-		go func() {
+		removals.Go(func() {
 			if err := e.call(http.MethodDelete, "/"+kind+"/"+id+"?force=1&v=1", nil, nil); err != nil {
 				log.Printf("cannot remove %s %s: %v", kind, id, err)
 			} else {
 				log.Printf("removed %s %s", kind, id)
 			}
-			done <- struct{}{}
-		}()
+		})
 	}
-	for range ids {
-		<-done
-	}
+	removals.Wait()
 	return len(ids)
 }
 

@@ -1,3 +1,3 @@
 module dev.ordeal/reaper
 
-go 1.23
+go 1.27.0

@@ -1,5 +1,5 @@
 # Certifies an objective on twenty machines. In a checkout of Ordeal, save as .gitlab-ci.yml
-# Needs runners with the tag `ordeal`: shell executors with JDK 25, Maven and a container engine.
+# Needs runners with the tag `ordeal`: shell executors with JDK 25 and a container engine.
 # The variable CERTIFICATE_KEY (type File) holds the private key, the content of
 # ~/.config/ordeal/certificate-key.pem.
 stages: [trials, certificate]

@@ -13,10 +13,12 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -143,17 +145,37 @@ class LauncherTest {
     Files.setLastModifiedTime(home.resolve("pom.xml"), FileTime.from(Instant.now().plusSeconds(9)));
     assertThat(launched("observe host=db", variables))
         .hasLineCount(1)
-        .contains("install JDK 25 and Maven, start a container engine");
+        .contains("install JDK 25, start a container engine");
   }
 
   @Test
-  void a_runtime_that_does_not_run_here_is_replaced_by_the_jdk() throws Exception {
+  void a_runtime_that_does_not_run_here_is_refused() throws Exception {
     var variables = cloneWithoutMaven("exit 126");
-    assertThat(launched("observe host=db", variables)).isEqualTo("building\n" + HERE);
     writeProgram("docker/find-jdk", "exit 1");
     assertThat(launched("observe host=db", variables))
-        .hasLineCount(1)
+        .hasLineCount(2)
+        .startsWith("building\n")
         .contains("does not run on this system; install JDK 25");
+  }
+
+  @ParameterizedTest
+  @CsvSource({", wrapper", "3.9.9, wrapper", "3.10.0, installed", "4.0.0, installed"})
+  void a_clone_is_built_by_the_wrapper_unless_maven_3_10_is_installed(
+      @Nullable String version, String used) throws Exception {
+    var variables = cloneWithoutMaven("exit 126");
+    writeProgram(
+        ".mvn/run", Files.readString(Path.of(System.getProperty("ordeal.home"), ".mvn/run")));
+    writeProgram("mvnw", "echo \"wrapper with $JAVA_HOME\"");
+    if (version != null) {
+      writeProgram(
+          "commands/mvn",
+          "[[ $* == *--version ]] && echo 'Apache Maven %s' || echo \"installed with $JAVA_HOME\""
+              .formatted(version));
+    }
+    assertThat(launched("list", variables)).contains("ordeal: built in").endsWith(HERE);
+    assertThat(home.resolve("target/launcher-build.log"))
+        .content()
+        .startsWith(used + " with " + home.resolve("jdk"));
   }
 
   @Test

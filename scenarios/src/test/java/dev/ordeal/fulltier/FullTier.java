@@ -53,7 +53,7 @@ final class FullTier {
     if (command.equals("run")) {
       var run =
           new ShardRun(
-              results, seed, new ProcessBuilder("mvn", "--batch-mode").inheritIO(), JOB_LIMIT);
+              results, seed, new ProcessBuilder(".mvn/run", "--batch-mode").inheritIO(), JOB_LIMIT);
       for (int number : numbers) {
         System.err.printf("full-tier: shard %d of %d%n", number, plan.shards().size());
         run.run(number, plan.shards().get(number - 1));

@@ -133,7 +133,7 @@ class SetupTest {
     writeProgram(
         "docker/fetch-part", "touch \"$2/\"{toxiproxy-server,reaper}; echo 1 >\"$2/$1.version\"");
     writeProgram("commands/python3", "exit 0");
-    writeProgram("commands/go", "echo go version go1.26.0");
+    writeProgram("commands/go", "echo go version go1.27.0");
     writeProgram(
         "commands/docker",
         """
