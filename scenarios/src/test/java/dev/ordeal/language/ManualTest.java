@@ -42,7 +42,8 @@ class ManualTest {
   private static final Path PROMISES = HOME.resolve("docs/promises.md");
   private static final Path APPLICABILITY = HOME.resolve("docs/applicability.md");
   private static final Path ENVIRONMENTS = HOME.resolve("docs/environments.md");
-  private static final Path COPIES = HOME.resolve("docs/compose.md");
+  private static final Path IMPORTING = HOME.resolve("docs/importing.md");
+  private static final Path COPIES = HOME.resolve("docs/compose-file.md");
   private static final Path STORES = HOME.resolve("docs/stores.md");
 
   private static final Path PRODUCTION = HOME.resolve("docs/production.md");
@@ -79,6 +80,7 @@ class ManualTest {
             PROMISES,
             APPLICABILITY,
             ENVIRONMENTS,
+            IMPORTING,
             COPIES,
             STORES,
             PRODUCTION,
@@ -165,6 +167,7 @@ class ManualTest {
   @Test
   void no_word_of_environments_is_missing() throws IOException {
     Set<String> missing = missing(EnvironmentReader.schema(), ENVIRONMENTS);
+    missing.retainAll(missing(EnvironmentReader.schema(), IMPORTING));
     missing.retainAll(missing(EnvironmentReader.schema(), COPIES));
     missing.retainAll(missing(EnvironmentReader.schema(), STORES));
     missing.retainAll(missing(EnvironmentReader.schema(), PRODUCTION));

@@ -182,7 +182,7 @@ public final class OwnNetwork implements Network {
       }
       MISCOUNTED.add(id);
       LOG.warning(
-          "could not remove the empty network %s: the engine has miscounted its endpoints; run docker/setup when the engine can be restarted (see docs/installation.md)"
+          "could not remove the empty network %s: the engine has miscounted its endpoints; run docker/setup when the engine can be restarted (see docs/troubleshooting.md)"
               .formatted(name));
     }
   }
