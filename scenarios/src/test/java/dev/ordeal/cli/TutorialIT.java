@@ -18,7 +18,7 @@ class TutorialIT {
 
   @Test
   void each_command_exits_as_the_tutorial_says(@TempDir Path folder) throws Exception {
-    for (String name : List.of("ordeal", "scenarios")) {
+    for (String name : List.of("ordeal", "scenarios", "topology")) {
       Files.createSymbolicLink(folder.resolve(name), HOME.resolve(name));
     }
     // The jars are current; the launcher must not replace them while the tests run.
