@@ -15,8 +15,9 @@ import org.HdrHistogram.Histogram;
  *
  * @param nanos the latencies of the writes acknowledged through the proxy's primary port
  * @param unacknowledged the number of other writes scheduled there
+ * @param notSent how many of those were given up because every client was busy
  */
-public record WriteLatency(Histogram nanos, long unacknowledged) {
+public record WriteLatency(Histogram nanos, long unacknowledged, long notSent) {
   private static final int SIGNIFICANT_DIGITS = 3;
 
   public static WriteLatency of(Evidence evidence) {
@@ -25,7 +26,11 @@ public record WriteLatency(Histogram nanos, long unacknowledged) {
     run.acknowledgedWrites()
         .forEach(write -> nanos.recordValue(Math.max(0, write.atNs() - write.scheduledNs())));
     return new WriteLatency(
-        nanos, run.writes().stream().filter(WriteLatency::isUnacknowledged).count());
+        nanos,
+        run.writes().stream().filter(WriteLatency::isUnacknowledged).count(),
+        run.writes().stream()
+            .filter(write -> write.error().equals(Optional.of(Event.ClientOperation.NOT_SENT)))
+            .count());
   }
 
   /** A compare-and-set that found another value counts as answered. */
@@ -48,10 +53,13 @@ public record WriteLatency(Histogram nanos, long unacknowledged) {
     String failed =
         String.format(
             Locale.ROOT,
-            "%d of %d writes (%.2f %%) were not acknowledged.",
+            "%d of %d writes (%.2f %%) were %s.",
             unacknowledged,
             due(),
-            100.0 * unacknowledged / due());
+            100.0 * unacknowledged / due(),
+            notSent == unacknowledged
+                ? "not sent, because all clients were busy with earlier ones"
+                : "not acknowledged");
     return unacknowledged == due()
         ? failed
         : failed

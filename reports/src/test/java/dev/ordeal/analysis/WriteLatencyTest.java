@@ -66,6 +66,35 @@ class WriteLatencyTest {
   }
 
   @Test
+  void writes_that_only_lacked_a_free_client_are_not_blamed_on_the_database() {
+    var run =
+        new EvidenceBuilder()
+            .appends("node1", 0, 990, 10, 1)
+            .add(
+                new Event.ClientOperation(
+                    1_100_000_000,
+                    10_000,
+                    "nobody",
+                    "nobody",
+                    Run.PRIMARY,
+                    OperationKind.APPEND,
+                    1_000_000_000,
+                    1_100_000_000,
+                    ClientOutcome.DEFINITE,
+                    "nobody",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(Event.ClientOperation.NOT_SENT)));
+
+    assertThat(words(run))
+        .startsWith(
+            "1 of 100 writes (1.00 %) were not sent, because all clients were busy with earlier"
+                + " ones. Latency");
+  }
+
+  @Test
   void without_writes_there_are_no_figures() {
     assertThat(words(new EvidenceBuilder())).endsWith("median -, p99 -, maximum -; 0 writes.");
   }

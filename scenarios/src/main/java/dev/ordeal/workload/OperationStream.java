@@ -16,6 +16,7 @@ final class OperationStream implements OpenLoop.Receiver {
   private final OperationLog log;
   private final String path;
   private final Source source;
+  private final long endOfStartUpNs;
   private final Deque<DueOperation> waiting = new ArrayDeque<>();
 
   /** Creates the operation that is due. */
@@ -23,7 +24,11 @@ final class OperationStream implements OpenLoop.Receiver {
     DueOperation due(long dueNs);
   }
 
-  OperationStream(ClientPool pool, OperationLog log, String path, Source source) {
+  /**
+   * @param startUp for how long from now no operation is given up
+   */
+  OperationStream(ClientPool pool, OperationLog log, String path, Source source, Duration startUp) {
+    this.endOfStartUpNs = log.nowNs() + startUp.toNanos();
     this.pool = pool;
     this.log = log;
     this.path = path;
@@ -34,7 +39,9 @@ final class OperationStream implements OpenLoop.Receiver {
   public void due(long dueNs) {
     waiting.add(source.due(dueNs));
     dispatch();
-    while (!waiting.isEmpty() && log.nowNs() - waiting.getFirst().dueNs() > WAIT_LIMIT_NS) {
+    while (!waiting.isEmpty()
+        && log.nowNs() >= endOfStartUpNs
+        && log.nowNs() - waiting.getFirst().dueNs() > WAIT_LIMIT_NS) {
       notSent(waiting.removeFirst());
     }
   }

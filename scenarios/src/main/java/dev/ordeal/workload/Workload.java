@@ -39,6 +39,12 @@ public final class Workload {
   private static final int SHARED_READERS = 2;
   private static final ExtraClients SPARE = new ExtraClients(1, 0);
 
+  /**
+   * The first statements are slow in this process and in new backends, and so few clients cannot
+   * make up for that. For this long, operations wait for a client instead of being given up.
+   */
+  private static final Duration SHARED_START_UP = Duration.ofSeconds(1);
+
   /** Readers reconnect regularly, as applications do, so that load balancing can be measured. */
   private static final int READS_PER_SESSION = 40;
 
@@ -277,7 +283,13 @@ public final class Workload {
       ClientPool pool,
       Entry entry,
       OperationStream.Source source) {
-    var stream = new OperationStream(pool, log, entry.path(), source);
+    var stream =
+        new OperationStream(
+            pool,
+            log,
+            entry.path(),
+            source,
+            sessions.areShared() ? SHARED_START_UP : Duration.ZERO);
     var loop = new OpenLoop(world, recorder, perSecond, phase, stream);
     loops.add(loop);
     loopTasks.add(group.spawn(name, loop::run));

@@ -32,7 +32,7 @@ final class MemoryDatabase implements Sessions {
   static final Duration SLOW_LOGIN = Duration.ofSeconds(15);
 
   private final World world;
-  private final Duration latency;
+  private volatile Duration latency;
   private final Map<String, Long> registers = new ConcurrentHashMap<>();
   private final List<String> rows = new ArrayList<>();
   private final AtomicInteger open = new AtomicInteger();
@@ -41,6 +41,10 @@ final class MemoryDatabase implements Sessions {
   MemoryDatabase(World world, Duration latency) {
     this.world = world;
     this.latency = latency;
+  }
+
+  void setLatency(Duration next) {
+    latency = next;
   }
 
   void setMode(Mode next) {

@@ -14,6 +14,7 @@ import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -66,5 +67,46 @@ class ScarceSessionsTest {
               .isEqualTo(scarce);
           workload.stop();
         });
+  }
+
+  @Test
+  void on_a_shared_database_no_write_is_given_up_while_the_first_ones_are_slow() {
+    SimulatedWorld.run(
+        7,
+        SimulationLimits.USUAL,
+        world -> {
+          var database = new MemoryDatabase(world, Duration.ofMillis(300));
+          var recorder = new MemoryRecorder(world);
+          var workload = new Workload(world, recorder, new Shared(database), PLAN);
+
+          workload.start(List.of());
+          world.sleep(Duration.ofMillis(200));
+          database.setLatency(Duration.ofMillis(2));
+          world.sleep(Duration.ofSeconds(2));
+
+          assertThat(recorder.of(ClientOperation.class))
+              .hasSizeGreaterThan(200)
+              .allMatch(each -> each.outcome() == ClientOutcome.OK);
+
+          database.setMode(Mode.SILENT);
+          world.sleep(Duration.ofMillis(300));
+
+          assertThat(recorder.of(ClientOperation.class).getLast().error())
+              .as("later writes wait only briefly")
+              .hasValue(ClientOperation.NOT_SENT);
+          workload.stop();
+        });
+  }
+
+  private record Shared(MemoryDatabase database) implements Sessions {
+    @Override
+    public Session open(Entry entry, Duration limit) throws SessionFailure {
+      return database.open(entry, limit);
+    }
+
+    @Override
+    public boolean areShared() {
+      return true;
+    }
   }
 }
