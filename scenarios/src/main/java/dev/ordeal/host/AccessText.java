@@ -12,6 +12,7 @@ import dev.ordeal.environment.running.Environment;
 import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.terminal.TextTable;
+import dev.ordeal.trials.ShellCommand;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,6 +64,9 @@ final class AccessText {
     lines.add("");
     String container = access.name() + "-" + plan.nodes().getFirst();
     (hasTools ? psqlCommand(access, plan) : psqlCommandOfCopy(access, plan)).ifPresent(lines::add);
+    if (hasTools) {
+      observeCommand(access, plan).ifPresent(lines::add);
+    }
     lines.add("Containers are named " + container + " and so on" + (hasTools ? ":" : "."));
     if (hasTools) {
       lines.add("  docker exec -it " + container + " patronictl list");
@@ -97,12 +101,7 @@ final class AccessText {
 
   /** A psql command that connects for writes as the clients do, ready to be copied. */
   private static Optional<String> psqlCommand(Access access, EnvironmentPlan plan) {
-    List<String> addresses =
-        access.endpoints().stream()
-            .map(Endpoint::address)
-            .filter(address -> address.matches("[0-9.]+:\\d+"))
-            .limit(plan.writeLinks().size())
-            .toList();
+    List<String> addresses = writeAddresses(access, plan);
     String hosts =
         addresses.stream()
             .map(address -> address.replaceFirst(":.*", ""))
@@ -114,6 +113,38 @@ final class AccessText {
         .map(first ->
             "  PGPASSWORD=$(sed -n s/^ORDEAL=//p %s)%s psql -h %s -p %s -U ordeal ordeal"
                 .formatted(secretsFile(), attributes, hosts, first.replaceFirst(".*:", "")));
+  }
+
+  /** It names the nodes, because the names that they advertise resolve only in the containers. */
+  private static Optional<String> observeCommand(Access access, EnvironmentPlan plan) {
+    List<String> writes = writeAddresses(access, plan);
+    List<String> nodes =
+        access.endpoints().stream()
+            .filter(endpoint -> endpoint.service().equals("PostgreSQL"))
+            .map(Endpoint::address)
+            .toList();
+    if (writes.isEmpty() || nodes.size() < 2) {
+      return Optional.empty();
+    }
+    String url =
+        "postgresql://ordeal@%s/ordeal%s"
+            .formatted(
+                String.join(",", writes),
+                plan.route() instanceof ClientRoute.Direct
+                    ? "?target_session_attrs=read-write"
+                    : "");
+    return Optional.of(
+        "  PGPASSWORD=$(sed -n s/^ORDEAL=//p %s) %s"
+            .formatted(
+                secretsFile(), ShellCommand.of("observe", url, "--node", String.join(",", nodes))));
+  }
+
+  private static List<String> writeAddresses(Access access, EnvironmentPlan plan) {
+    return access.endpoints().stream()
+        .map(Endpoint::address)
+        .filter(address -> address.matches("[0-9.]+:\\d+"))
+        .limit(plan.writeLinks().size())
+        .toList();
   }
 
   /** The file with the passwords, relative to the working directory if it is below it. */

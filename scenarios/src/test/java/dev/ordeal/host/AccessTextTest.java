@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,5 +48,28 @@ class AccessTextTest {
             "  psql 'postgresql://o%27wner@" + address + "'",
             "Containers are named ordeal-shop-east and so on.")
         .noneMatch(line -> line.contains(".secrets") || line.contains("node1"));
+  }
+
+  @Test
+  void an_own_environment_gets_a_complete_observe_command(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("own.yaml"), "nodes: [east, west]");
+    var access =
+        new Access(
+            "ordeal-own",
+            List.of(
+                new Endpoint("clients", "writes, through the proxy", "198.18.0.2:5000"),
+                new Endpoint("east", "PostgreSQL", "198.18.0.3:5432"),
+                new Endpoint("east", "REST API", "http://198.18.0.3:8008"),
+                new Endpoint("west", "PostgreSQL", "198.18.0.4:5432")),
+            List.of());
+
+    assertThat(AccessText.of(access, EnvironmentReader.read(file, new Problems()).orElseThrow()))
+        .filteredOn(line -> line.contains(" observe "))
+        .singleElement()
+        .asString()
+        .startsWith("  PGPASSWORD=$(sed -n s/^ORDEAL=//p ")
+        .endsWith(
+            "ordeal observe postgresql://ordeal@198.18.0.2:5000/ordeal --node"
+                + " 198.18.0.3:5432,198.18.0.4:5432");
   }
 }
