@@ -5,8 +5,10 @@ import dev.ordeal.environment.configuration.PatroniTimes;
 import dev.ordeal.environment.observed.ObservedProject.Agent;
 import dev.ordeal.environment.observed.ObservedProject.Timing;
 import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.EffectiveSettings.AgentTimes;
 import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.environment.plan.Replication.Mode;
+import dev.ordeal.live.probes.ReferenceAgent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,10 +74,21 @@ final class AgentSettings {
     Optional<String> program =
         cluster.nodes().stream().flatMap(node -> node.agent().stream()).findFirst();
     return new Agent(
-        patroni.isPresent() ? AgentPlan.Kind.PATRONI : AgentPlan.Kind.OTHER,
-        program,
+        kind(),
+        kind() == AgentPlan.Kind.REFERENCE ? Optional.of("the reference agent") : program,
         dynamic.isObject() ? Optional.of(timing(program.isPresent())) : Optional.empty(),
         patroni.flatMap(SeenPatroni::keyPrefix));
+  }
+
+  private AgentPlan.Kind kind() {
+    if (patroni.isEmpty()) {
+      return AgentPlan.Kind.OTHER;
+    }
+    return cluster.nodes().stream()
+            .map(node -> node.patroni().flatMap(SeenPatroni::api))
+            .allMatch(api -> api.filter(SeenPatroni.Api::isReferenceAgent).isPresent())
+        ? AgentPlan.Kind.REFERENCE
+        : AgentPlan.Kind.PATRONI;
   }
 
   /**
@@ -83,6 +96,12 @@ final class AgentSettings {
    */
   private Timing timing(boolean isPatroni) {
     var given = new Timing(time("ttl", 30), time("loop_wait", 10), time("retry_timeout", 10));
+    if (kind() == AgentPlan.Kind.REFERENCE) {
+      AgentTimes own =
+          ReferenceAgent.adjusted(
+              new AgentTimes(given.timeToLive(), given.loopWait(), given.retryTimeout()));
+      return new Timing(own.timeToLive(), own.loopWait(), own.retryTimeout());
+    }
     if (!isPatroni || !adjustsTimes()) {
       return given;
     }

@@ -8,6 +8,7 @@ import dev.ordeal.live.inspection.RunningService;
 import dev.ordeal.live.inspection.RunningService.Listener;
 import dev.ordeal.live.network.ClientTls;
 import dev.ordeal.live.network.Endpoint;
+import dev.ordeal.live.probes.ReferenceAgent;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -118,7 +119,8 @@ final class PatroniObserver {
             new SeenPatroni.Api(
                 status.at("/patroni/version").asString(""),
                 status.path("state").asString("unknown"),
-                members)),
+                members,
+                ReferenceAgent.gave(status))),
         probe.json("/config", tls).filter(JsonNode::isObject));
   }
 

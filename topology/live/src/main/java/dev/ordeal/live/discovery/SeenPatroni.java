@@ -33,7 +33,7 @@ record SeenPatroni(
    * @param state that of the server, as {@code /patroni} reports it
    * @param members the names in {@code /cluster}
    */
-  record Api(String version, String state, List<String> members) {}
+  record Api(String version, String state, List<String> members, boolean isReferenceAgent) {}
 
   /** Whether its cluster replicates from a primary outside of itself. */
   boolean isOfStandbyCluster() {

@@ -15,9 +15,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Asks an agent for the times in effect. Its {@code /config} shows them as they were written, not
- * as Patroni has adjusted them.
+ * as the agent has adjusted them.
  *
- * @param patroni whether the agent is Patroni itself
+ * @param patroni whether Patroni's rules apply, as they do if any member runs Patroni itself
  */
 public record AgentTimesProbe(HttpService api, boolean patroni) {
   /** Patroni adjusts the times since version 3.2. */
@@ -25,6 +25,23 @@ public record AgentTimesProbe(HttpService api, boolean patroni) {
 
   /** Empty if the agent does not answer, or has no valid configuration. */
   public Optional<AgentTimes> read(Duration limit) {
+    try {
+      Optional<AgentTimes> written = configured(limit);
+      if (written.isEmpty()) {
+        return written;
+      }
+      HttpService.Response status = api.get("/patroni", limit);
+      if (patroni) {
+        return adjusts(status) ? written.map(AgentTimesProbe::adjusted) : written;
+      }
+      return ReferenceAgent.gave(status) ? written.map(ReferenceAgent::adjusted) : written;
+    } catch (IOException | JacksonException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The times as they were written; empty as for {@link #read}. */
+  public Optional<AgentTimes> configured(Duration limit) {
     try {
       HttpService.Response answer = api.get("/config", limit);
       JsonNode config = JsonMapper.shared().readTree(answer.body());
@@ -41,14 +58,14 @@ public record AgentTimesProbe(HttpService api, boolean patroni) {
         config.forEachEntry((key, value) -> keys.put(key, value.toString()));
         return Optional.of(written.with(keys));
       }
-      return Optional.of(adjusts(limit) ? adjusted(written) : written);
+      return Optional.of(written);
     } catch (IOException | JacksonException | NumberFormatException e) {
       return Optional.empty();
     }
   }
 
-  private boolean adjusts(Duration limit) throws IOException {
-    JsonNode status = JsonMapper.shared().readTree(api.get("/patroni", limit).body());
+  private static boolean adjusts(HttpService.Response answer) {
+    JsonNode status = JsonMapper.shared().readTree(answer.body());
     return !status.path("patroni").path("version").asString("").matches(WITHOUT_ADJUSTMENT);
   }
 

@@ -131,4 +131,19 @@ class AgentSettingsTest {
     west.runs("repmgrd");
     assertThat(project.result().notes()).isEmpty();
   }
+
+  @Test
+  void the_reference_agent_is_recorded_if_every_node_runs_it() {
+    Project project = patroni("{\"ttl\": 5, \"loop_wait\": 1, \"retry_timeout\": 4}");
+    project.service("east").isReferenceAgent = true;
+    project.service("west").isReferenceAgent = true;
+
+    assertThat(project.result().agent().kind()).isEqualTo(AgentPlan.Kind.PATRONI);
+
+    project.service("north").isReferenceAgent = true;
+    ObservedProject.Agent agent = project.result().agent();
+
+    assertThat(agent.kind()).isEqualTo(AgentPlan.Kind.REFERENCE);
+    assertThat(agent.timing()).hasValue(seconds(5, 1, 2));
+  }
 }

@@ -50,6 +50,7 @@ final class Service {
 
   boolean isPatroni;
   boolean apiAnswers;
+  boolean isReferenceAgent;
   String version = "4.1.0";
   String dynamic = "{\"ttl\": 20, \"loop_wait\": 2, \"retry_timeout\": 4}";
   Optional<String> keyPrefix = Optional.of("/service/shop/");
@@ -187,7 +188,8 @@ final class Service {
             keyPrefix,
             tags,
             Optional.of(store),
-            Optional.of(new SeenPatroni.Api(version, "running", members)).filter(_ -> apiAnswers),
+            Optional.of(new SeenPatroni.Api(version, "running", members, isReferenceAgent))
+                .filter(_ -> apiAnswers),
             Optional.of(JsonMapper.shared().readTree(dynamic)).filter(_ -> serverPort.isPresent()));
     return new SeenService(
         new ServiceState(name, status, exitCode, restarts, omission, definition),
