@@ -270,7 +270,8 @@ public final class AdoptCommand extends Subcommand {
       throw invalidInput(
           "--into: could not write " + target + "; name a file in a folder that exists");
     }
-    String text = ClusterDescription.of(api).forDrills(Optional.ofNullable(writes));
+    var cluster = ClusterDescription.of(api);
+    String text = cluster.forDrills(Optional.ofNullable(writes));
     var problems = new Problems();
     if (read(target, text, problems).isEmpty()) {
       Problem first = problems.inOrder().getFirst();
@@ -278,6 +279,8 @@ public final class AdoptCommand extends Subcommand {
           "could not describe the cluster: " + first.message() + "; " + first.hint());
     }
     out().println(text);
+    cluster.notes().forEach(note -> out().println("note: " + note));
+    cluster.warningForDrills().ifPresent(warning -> out().println("warning: " + warning));
     out()
         .println(
             "Wrote %s, with every fault switched off. Check `writes`, allow some faults, and see the plan:"

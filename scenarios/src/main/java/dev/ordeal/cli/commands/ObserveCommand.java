@@ -101,7 +101,10 @@ public final class ObserveCommand extends Subcommand {
     var cluster =
         patroni == null
             ? ClusterDescription.ofServers(servers)
-            : ClusterDescription.of(new PatroniApi(patroni));
+            : ClusterDescription.of(new PatroniApi(patroni)).requireResolvedServers();
+    cluster
+        .notes()
+        .forEach(note -> resultFiles.textOut(spec.commandLine()).println("note: " + note));
     try (var scratch = new ScratchFolder()) {
       AtomicFile.save(scratch.path().resolve("observed.yaml"), cluster.forObservation(writes));
       Path file =

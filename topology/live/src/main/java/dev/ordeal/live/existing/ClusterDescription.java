@@ -7,7 +7,6 @@ import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.ExistingPlan.Member;
 import dev.ordeal.environment.plan.MemberNames;
-import dev.ordeal.yaml.Quantity;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,15 +22,18 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param identity the lines with its name and system identifier
  * @param settings the lines with {@code agent} and {@code replication}
+ * @param notes for the user, such as timings that differ from the configured ones
  */
 public record ClusterDescription(
-    SortedMap<String, Member> members, String identity, String settings) {
+    SortedMap<String, Member> members, String identity, String settings, List<String> notes) {
+  private static final String ADVERTISED = "the cluster advertises";
+
   /** Of servers at {@code host:port}, under any agent or none. */
   public static ClusterDescription ofServers(List<String> addresses) {
     SortedMap<String, Member> members = new TreeMap<>();
     addresses.forEach(address ->
         members.put("node" + (members.size() + 1), new Member(address, Optional.empty())));
-    return new ClusterDescription(members, "", "agent: { kind: other }\n");
+    return new ClusterDescription(members, "", "agent: { kind: other }\n", List.of());
   }
 
   /**
@@ -48,7 +50,9 @@ public record ClusterDescription(
                 .optional("database_system_identifier")
                 .map(id -> "  system-identifier: " + quoted(id.asString("")) + "\n")
                 .orElse("");
-    return new ClusterDescription(members, identity, settings(api));
+    var agents = RunningAgents.of(api, members);
+    return new ClusterDescription(
+        members, identity, replication(api) + agents.line() + "\n", agents.notes());
   }
 
   static SortedMap<String, Member> members(PatroniApi api) {
@@ -74,20 +78,10 @@ public record ClusterDescription(
     return members;
   }
 
-  private static String settings(PatroniApi api) {
+  private static String replication(PatroniApi api) {
     JsonNode dynamic = api.get("/config", "");
-
-    var times =
-        api.times(true)
-            .orElseThrow(() ->
-                new UnsupportedProject("could not read the timings at " + api.url() + "/config"));
-    return "replication: { mode: %s%s }\nagent: { kind: patroni, ttl: %s, loop-wait: %s, retry-timeout: %s }\n"
-        .formatted(
-            mode(dynamic),
-            standbys(dynamic) == 0 ? "" : ", standbys: " + standbys(dynamic),
-            Quantity.text(times.timeToLive()),
-            Quantity.text(times.loopWait()),
-            Quantity.text(times.retryTimeout()));
+    return "replication: { mode: %s%s }\n"
+        .formatted(mode(dynamic), standbys(dynamic) == 0 ? "" : ", standbys: " + standbys(dynamic));
   }
 
   private static String mode(JsonNode dynamic) {
@@ -101,6 +95,30 @@ public record ClusterDescription(
     return mode(dynamic).equals(PatroniModes.ASYNCHRONOUS)
         ? 0
         : Math.max(1, dynamic.path("synchronous_node_count").asInt(1));
+  }
+
+  /** Why no drill can reach the members from this machine; empty if their names resolve. */
+  public Optional<String> warningForDrills() {
+    return UnresolvedNames.of(members)
+        .map(names -> names.cause(ADVERTISED) + "; before a drill, " + names.remedy());
+  }
+
+  /**
+   * For the members that Patroni lists. An observation can do without their REST APIs.
+   *
+   * @throws UnsupportedProject if the host name of a server does not resolve
+   */
+  public ClusterDescription requireResolvedServers() {
+    SortedMap<String, Member> servers = new TreeMap<>(members);
+    servers.replaceAll((_, member) -> new Member(member.postgresql(), Optional.empty()));
+    UnresolvedNames.of(servers)
+        .ifPresent(names -> {
+          throw new UnsupportedProject(
+              names.cause(ADVERTISED)
+                  + "; instead of --patroni, use --node HOST:PORT,HOST:PORT with an address of each"
+                  + " server that this machine can reach");
+        });
+    return this;
   }
 
   /** Without a name, so that it cannot be drilled. */

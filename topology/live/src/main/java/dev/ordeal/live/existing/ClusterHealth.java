@@ -4,6 +4,7 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
@@ -21,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /** Decides whether a fault may begin. What cannot be read counts against it. */
@@ -48,7 +51,10 @@ record ClusterHealth(
         .plan()
         .members()
         .keySet()
-        .forEach(name -> servers.put(name, () -> ask(new NodeName(name), IDENTIFIER)));
+        .forEach(name ->
+            servers.put(
+                name + " at " + addresses.member(new NodeName(name)).postgresql(),
+                () -> ask(new NodeName(name), IDENTIFIER)));
     Optional<String> expected = addresses.plan().systemIdentifier();
     for (var server : servers.entrySet()) {
       try {
@@ -62,7 +68,8 @@ record ClusterHealth(
       } catch (SQLException e) {
         String reason = "could not query %s: %s".formatted(server.getKey(), OwnTables.reason(e));
         if (String.valueOf(e.getSQLState()).matches("28...|3D000|08004")) {
-          throw new UnsupportedProject(reason + "; check the login and pg_hba.conf");
+          throw new UnsupportedProject(
+              reason + "; " + LoginAdvice.onTls(e).orElse("check the login and pg_hba.conf"));
         }
         if (!NOT_PERMITTED.equals(e.getSQLState())) {
           return Optional.of(reason);
@@ -79,6 +86,20 @@ record ClusterHealth(
         .or(this::ofReplication)
         .or(this::ofAgents)
         .or(() -> StoreHealth.ofMembers(commands.storeHealth().orElse(List.of())));
+  }
+
+  /** The message of a drill that does not begin because of an {@link #obstacle}. */
+  String refusal(String obstacle) {
+    SortedMap<String, ExistingPlan.Member> members = new TreeMap<>();
+    plan.nodes().forEach(node -> members.put(node.value(), addresses.member(node)));
+    return UnresolvedNames.of(members)
+        .map(names ->
+            "could not check the health of the cluster: %s; %s"
+                .formatted(names.cause("the environment file has"), names.remedy()))
+        .orElse(
+            "the cluster is not healthy: "
+                + obstacle
+                + "; no fault starts before that is repaired");
   }
 
   /** A server that hides its system identifier needs an agent that reports it. */

@@ -7,6 +7,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Waiting;
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.EffectiveSettings;
@@ -30,7 +31,6 @@ import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.live.sessions.JdbcSessions;
 import dev.ordeal.live.sessions.UrlRoute;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.promises.Capability;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -70,7 +70,7 @@ public final class ExistingEnvironment implements Environment {
   private final SortedMap<String, String> versions = new TreeMap<>();
   private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
   private volatile @Nullable Started started;
-  private final List<String> removals = new ArrayList<>();
+  private final List<String> findings = new ArrayList<>();
   private OwnTables.@Nullable Place place;
   private volatile Optional<ObservedTables> observed = Optional.empty();
   private volatile boolean abandoned;
@@ -133,13 +133,13 @@ public final class ExistingEnvironment implements Environment {
               "show server_version");
     } catch (SQLException e) {
       throw new UnsupportedProject(
-          "could not connect to %s: %s; check the URL%s"
+          "could not connect to %s: %s; %s"
               .formatted(
                   route,
                   OwnTables.reason(e),
-                  String.valueOf(e.getSQLState()).matches("28...|08004")
-                      ? ", and PGPASSWORD or ~/.pgpass (mode 0600)"
-                      : ""));
+                  LoginAdvice.concernsPassword(e)
+                      ? "check the URL, and PGPASSWORD or ~/.pgpass (mode 0600)"
+                      : LoginAdvice.onTls(e).orElse("check the URL")));
     }
     versions.put("postgresql", server.getLast());
     // A pooler may know the database under another name.
@@ -179,12 +179,12 @@ public final class ExistingEnvironment implements Environment {
     if (probes() instanceof LiveProbes live) {
       live.chooseSensors();
       nodes.forEach(names::of);
-      names.version(nodes.getFirst()).ifPresent(version -> versions.put("patroni", version));
+      identifyAgents(nodes);
     }
     place = tables.place(server.get(1));
     try {
       if (drill.isEmpty()) {
-        ObservedTables.undoAll(route.url(), removals::add);
+        ObservedTables.undoAll(route.url(), findings::add);
         observed = Optional.of(new ObservedTables(route.url()));
       }
     } catch (IOException e) {
@@ -230,10 +230,7 @@ public final class ExistingEnvironment implements Environment {
           obstacle.isPresent();
           obstacle = started().health.obstacle(commands)) {
         if (abandoned || world.monotonic().isAfter(deadline)) {
-          throw new UnsupportedProject(
-              "the cluster is not healthy: "
-                  + obstacle.get()
-                  + "; no fault starts before that is repaired");
+          throw new UnsupportedProject(started().health.refusal(obstacle.get()));
         }
         waiting.detail(obstacle.get());
         world.sleep(Duration.ofSeconds(1));
@@ -274,7 +271,7 @@ public final class ExistingEnvironment implements Environment {
   public List<String> notes() {
     List<String> notes =
         new ArrayList<>(List.of("Ordeal's tables are named " + tables.prefix() + "*"));
-    notes.addAll(removals);
+    notes.addAll(findings);
     if (probes() instanceof LiveProbes live) {
       notes.add(
           addresses.plan().members().entrySet().stream()
@@ -366,11 +363,42 @@ public final class ExistingEnvironment implements Environment {
   @Override
   public EffectiveSettings settings() {
     return new EffectiveSettings(
-        addresses.plan().members().values().stream()
-            .flatMap(member -> member.restApi().stream())
-            .flatMap(url -> new PatroniApi(url).times(plan.offers(Capability.PATRONI)).stream())
+        restApis()
+            .flatMap(api -> api.agent().flatMap(kind -> api.times(followsPatroni(kind))).stream())
             .findFirst(),
         Optional.empty());
+  }
+
+  private Stream<PatroniApi> restApis() {
+    return addresses.plan().members().values().stream()
+        .flatMap(member -> member.restApi().stream())
+        .map(PatroniApi::new);
+  }
+
+  /** The agent that answers decides, since the file may be out of date. */
+  private boolean followsPatroni(AgentPlan.Kind running) {
+    return plan.agent().kinds().size() > 1
+        || (plan.agent().kind() != AgentPlan.Kind.OTHER && running == AgentPlan.Kind.PATRONI);
+  }
+
+  /** The reference agent reports the version of Patroni whose interface it has. */
+  private void identifyAgents(List<NodeName> nodes) {
+    for (NodeName node : nodes) {
+      Optional<AgentPlan.Kind> running =
+          addresses.member(node).restApi().flatMap(url -> new PatroniApi(url).agent());
+      if (running.equals(Optional.of(AgentPlan.Kind.PATRONI))) {
+        names.version(node).ifPresent(version -> versions.putIfAbsent("patroni", version));
+      }
+      AgentPlan.Kind described = plan.agent().kindOf(node);
+      running
+          .filter(kind -> kind != described && described != AgentPlan.Kind.OTHER)
+          .ifPresent(kind ->
+              findings.add(
+                  "%s runs %s, unlike `agent` in the environment file; correct it, or run `ordeal adopt` again"
+                      .formatted(
+                          node,
+                          kind == AgentPlan.Kind.PATRONI ? "Patroni" : "the reference agent")));
+    }
   }
 
   /** The logs stay on the user's machines. */

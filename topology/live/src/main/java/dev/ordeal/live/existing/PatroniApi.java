@@ -1,6 +1,7 @@
 package dev.ordeal.live.existing;
 
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
 import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EffectiveSettings.AgentTimes;
@@ -8,6 +9,7 @@ import dev.ordeal.live.network.ClientTls;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.network.HttpService;
 import dev.ordeal.live.probes.AgentTimesProbe;
+import dev.ordeal.live.probes.ReferenceAgent;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.UnknownHostException;
@@ -123,5 +125,22 @@ public record PatroniApi(String url) {
 
   Optional<AgentTimes> times(boolean isPatroni) {
     return new AgentTimesProbe(service(), isPatroni).read(LIMIT);
+  }
+
+  Optional<AgentTimes> configuredTimes(boolean isPatroni) {
+    return new AgentTimesProbe(service(), isPatroni).configured(LIMIT);
+  }
+
+  /** Which agent answers there; empty if none does. */
+  Optional<AgentPlan.Kind> agent() {
+    try {
+      HttpService.Response status = service().get("/patroni", LIMIT);
+      return JsonMapper.shared().readTree(status.body()).has("patroni")
+          ? Optional.of(
+              ReferenceAgent.gave(status) ? AgentPlan.Kind.REFERENCE : AgentPlan.Kind.PATRONI)
+          : Optional.empty();
+    } catch (IOException | JacksonException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 }

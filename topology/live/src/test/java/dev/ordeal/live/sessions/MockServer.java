@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Enough of PostgreSQL's protocol on loopback for the driver and the workload's statements. */
 public final class MockServer implements AutoCloseable {
   private static final int TEXT_TYPE = 25;
+  private static final int SSL_REQUEST = 80_877_103;
 
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final List<Socket> connections = new CopyOnWriteArrayList<>();
@@ -35,7 +36,7 @@ public final class MockServer implements AutoCloseable {
 
   volatile boolean primary;
   volatile boolean silent;
-  volatile boolean refusesLogins;
+  public volatile boolean refusesLogins;
   volatile Duration loginTime = Duration.ZERO;
   volatile @Nullable String address;
   volatile long startTime;
@@ -70,7 +71,12 @@ public final class MockServer implements AutoCloseable {
       socket.setTcpNoDelay(true);
       var in = new DataInputStream(socket.getInputStream());
       OutputStream out = socket.getOutputStream();
-      logIn(in.readNBytes(in.readInt() - 4), out);
+      byte[] startup = in.readNBytes(in.readInt() - 4);
+      if (ByteBuffer.wrap(startup).getInt() == SSL_REQUEST) {
+        out.write('N');
+        startup = in.readNBytes(in.readInt() - 4);
+      }
+      logIn(startup, out);
       String text = "";
       while (true) {
         int type = in.readByte();
@@ -125,6 +131,12 @@ public final class MockServer implements AutoCloseable {
   }
 
   private List<@Nullable String> row(String statement) {
+    if (statement.contains("pg_control_system")) {
+      return List.of("1");
+    }
+    if (statement.equals("select current_database()")) {
+      return List.of("shop");
+    }
     if (statement.startsWith("show")) {
       return List.of(primary ? "off" : "on");
     }
