@@ -51,6 +51,11 @@ final class WalComparisonQuery {
     if (seen.job().isPresent() || !seen.server().isReplica()) {
       outdated = queries.get();
     }
+    if (seen.server().isReplica()
+        && seen.job().isEmpty()
+        && seen.memory().server().timelineOrigin().isDuplicatedByLeader(seen)) {
+      return WalComparison.DUPLICATE_TIMELINE;
+    }
     // A server that was not a replica may have been promoted in between, so the leader is asked
     // again.
     Optional<Upstream> authority =

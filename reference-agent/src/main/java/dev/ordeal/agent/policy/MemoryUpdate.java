@@ -20,6 +20,7 @@ import dev.ordeal.agent.policy.model.StoreMemory;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
+import dev.ordeal.agent.policy.model.TimelineOrigin;
 import dev.ordeal.agent.policy.model.WalComparison;
 import dev.ordeal.agent.policy.rules.LeaderToBePromoted;
 import dev.ordeal.agent.policy.synchronous.SynchronousStandbyExit;
@@ -59,7 +60,8 @@ public final class MemoryUpdate {
             ? Optional.empty()
             : before.startedAt().or(() -> Optional.of(seen.now())),
         before.steppedDown() && !(server.isRunning() && seen.job().isEmpty()),
-        hasDuplicateTimeline(seen));
+        hasDuplicateTimeline(seen),
+        TimelineOrigin.after(seen));
   }
 
   private static boolean hasDuplicateTimeline(Observation seen) {

@@ -35,6 +35,7 @@ import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
 import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.policy.model.TimelineOrigin;
 import dev.ordeal.agent.policy.model.UnfencedLeader;
 import dev.ordeal.agent.policy.model.UnreadableKey;
 import dev.ordeal.agent.policy.model.Upstream;
@@ -159,7 +160,8 @@ public final class Seen {
       Optional<Moment> primarySince,
       Optional<Moment> leavingSince) {
     return new AgentMemory(
-        new AgentMemory.OwnServer(wasPrimary, Optional.empty(), false, false),
+        new AgentMemory.OwnServer(
+            wasPrimary, Optional.empty(), false, false, TimelineOrigin.UNKNOWN),
         AgentMemory.NONE.failures(),
         new AgentMemory.LastLeader(Optional.of("node2"), Optional.empty(), Optional.empty()),
         Optional.of(new LastStoreRead(NOW, LeaseId.of(8), false, 0, 0, 0, 0)),
@@ -809,5 +811,24 @@ public final class Seen {
 
   public Decision decision() {
     return HaPolicy.STANDARD.decide(now());
+  }
+
+  /** The member key of {@code name} shows a reference agent with a primary on this timeline. */
+  public Seen primaryOn(int onTimeline, String name) {
+    Member member = member(name, Tags.NONE);
+    members.put(
+        name,
+        new Member(
+            name,
+            member.connectUrl(),
+            member.apiUrl(),
+            member.state(),
+            MemberRole.PRIMARY,
+            member.tags(),
+            new Member.Replication(
+                Optional.of(position), Optional.of(onTimeline), Optional.empty()),
+            Map.of("agent", "reference"),
+            LeaseId.of(9)));
+    return this;
   }
 }

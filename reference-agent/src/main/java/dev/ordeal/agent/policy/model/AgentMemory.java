@@ -36,7 +36,8 @@ public record AgentMemory(
       boolean wasPrimary,
       Optional<Moment> startedAt,
       boolean steppedDown,
-      boolean duplicateTimeline) {}
+      boolean duplicateTimeline,
+      TimelineOrigin timelineOrigin) {}
 
   /**
    * What failed when it was last tried.
@@ -103,7 +104,7 @@ public record AgentMemory(
 
   public static final AgentMemory NONE =
       new AgentMemory(
-          new OwnServer(false, Optional.empty(), false, false),
+          new OwnServer(false, Optional.empty(), false, false, TimelineOrigin.UNKNOWN),
           new Failures(false, Optional.empty(), Optional.empty()),
           new LastLeader(Optional.empty(), Optional.empty(), Optional.empty()),
           Optional.empty(),
@@ -153,7 +154,12 @@ public record AgentMemory(
   /** A copy that records that this agent stops its server for another leader. */
   public AgentMemory withSteppedDown() {
     OwnServer stopping =
-        new OwnServer(server.wasPrimary, server.startedAt, true, server.duplicateTimeline);
+        new OwnServer(
+            server.wasPrimary,
+            server.startedAt,
+            true,
+            server.duplicateTimeline,
+            server.timelineOrigin);
     return new AgentMemory(
         stopping,
         failures,
