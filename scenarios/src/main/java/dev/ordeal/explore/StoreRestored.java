@@ -4,8 +4,11 @@ import static dev.ordeal.explore.RandomSteps.group;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The store comes back with other contents: from a snapshot that names a former leader, or empty
@@ -59,5 +62,34 @@ record StoreRestored(boolean empty, boolean excusesAgents) implements ScheduleKi
   @Override
   public DraftEnvironment environment(DraftEnvironment base, DraftEnvironment varied) {
     return base;
+  }
+
+  /**
+   * The draft without the promises that no agent can keep if a snapshot is restored while one node
+   * has been cut off from the store and the others are down. That node sees only an outage.
+   */
+  static DraftScenario excusedIfUnnoticed(DraftScenario draft) {
+    List<DraftStep> steps = draft.steps();
+    boolean mayBeUnnoticed =
+        steps.stream().anyMatch(step -> step.verb().equals(SNAPSHOT))
+            && steps.stream().anyMatch(StoreRestored::cutsStore)
+            && steps.stream().filter(StoreRestored::stopsNode).count() > 1;
+    if (!mayBeUnnoticed) {
+      return draft;
+    }
+    var promises = new LinkedHashMap<>(draft.promises());
+    ScheduleGenerator.ABOUT_LOST_WRITES.forEach(promises::remove);
+    promises.remove(ScheduleGenerator.LEADERS_AT_ONCE);
+    return draft.withPromises(promises);
+  }
+
+  private static boolean cutsStore(DraftStep step) {
+    return step.verb().equals("cut")
+        && step.meaning() instanceof Map<?, ?> link
+        && link.containsValue("every-dcs-member");
+  }
+
+  private static boolean stopsNode(DraftStep step) {
+    return Set.of("power-off", "kill").contains(step.verb()) && step.meaning() instanceof String;
   }
 }

@@ -90,6 +90,6 @@ final class TargetedFault {
       steps.set(index, steps.get(index).after(left.isNegative() ? Duration.ZERO : left));
     }
     steps.add(index, fault.after(wait));
-    return draft.withSteps(steps);
+    return StoreRestored.excusedIfUnnoticed(draft.withSteps(steps));
   }
 }
