@@ -70,6 +70,16 @@ public record FaultSpan(
     return askedNs <= toNs && fromNs <= until;
   }
 
+  /** Whether it is an operation that an agent answered with an HTTP status of failure. */
+  public boolean wasRefused() {
+    return appliedNs.isEmpty()
+        && failure.filter(why -> why.matches("(?s)[45]\\d\\d( .*)?")).isPresent();
+  }
+
+  FaultSpan withoutFailure() {
+    return new FaultSpan(id, fault, targets, askedNs, appliedNs, healedNs, Optional.empty());
+  }
+
   /** When it was applied, or else when it was requested. */
   public long startNs() {
     return appliedNs.orElse(askedNs);

@@ -30,6 +30,9 @@ public record Outage(
    */
   public record Part(String name, long fromNs, long toNs, boolean known) {}
 
+  /** Two intervals at the lowest rate of writes by which an outage is measured. */
+  private static final long USUAL_PAUSE_NS = 200_000_000;
+
   public Outage {
     phases = List.copyOf(phases);
   }
@@ -44,6 +47,14 @@ public record Outage(
         .filter(part -> part.name().equals("detection") && part.known())
         .map(Part::toNs)
         .findFirst();
+  }
+
+  /** The longest outage since the first step, if it began before the first fault. */
+  public static Optional<Outage> beforeFirstFault(Run run) {
+    return run.firstFaultNs()
+        .flatMap(faultNs ->
+            longest(run.fromFirstStep())
+                .filter(outage -> Math.min(outage.toNs, faultNs) - outage.fromNs > USUAL_PAUSE_NS));
   }
 
   /** Empty if there was no fault, or no write was scheduled after it. */

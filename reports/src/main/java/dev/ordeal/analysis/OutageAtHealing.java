@@ -57,8 +57,9 @@ public final class OutageAtHealing {
                             && isNoticeable(run, outage))
                 .flatMap(outage -> cure(run, outage, healNs)))
         .map(names ->
-            "writes resumed only after the last step, when Ordeal healed %s; to see whether they resume without that, end with `expect: { writes: flowing }`"
-                .formatted(names));
+            "writes resumed only after the last step, when Ordeal healed "
+                + names
+                + advice(run, "they resume without that, end with `expect: { writes: flowing }`"));
   }
 
   /** The same for any period in which clients were not served. */
@@ -68,8 +69,19 @@ public final class OutageAtHealing {
         .filter(healNs -> isDuring(outage, healNs))
         .flatMap(healNs -> cure(run, outage, healNs))
         .map(names ->
-            "clients were served again only after the last step, when Ordeal healed %s; to see whether they are without that, end with a longer `wait`"
-                .formatted(names));
+            "clients were served again only after the last step, when Ordeal healed "
+                + names
+                + advice(run, "they are without that, end with a longer `wait`"));
+  }
+
+  /** A step that is not done ends the steps, so that it is of no use to add one. */
+  private static String advice(Run run, String clause) {
+    long healNs = run.startOf(Phase.HEAL).orElseThrow();
+    return run.evidence()
+            .of(Event.StepEnded.class)
+            .anyMatch(end -> !end.done() && end.atNs() <= healNs)
+        ? ""
+        : "; to see whether " + clause;
   }
 
   private static boolean isDuring(Outage outage, long healNs) {

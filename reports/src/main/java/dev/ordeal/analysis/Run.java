@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The analysis of a run's events, computed once for all checks and pages.
@@ -150,5 +151,33 @@ public record Run(
   /** When the last fault was healed; empty if none was. */
   public Optional<Long> lastHealNs() {
     return faults.stream().flatMap(f -> f.healedNs().stream()).max(Long::compare);
+  }
+
+  /** The same run, in which the start of the steps counts as the first fault. */
+  public Run fromFirstStep() {
+    Optional<Long> start = startOf(Phase.FAULTS);
+    Stream<FaultSpan> steps =
+        start.stream()
+            .map(at ->
+                new FaultSpan(0, "the first step", List.of(), at, start, start, Optional.empty()));
+    return with(Stream.concat(steps, faults.stream()));
+  }
+
+  /** The same run, in which a refused operation is only a request that had no effect. */
+  public Run withoutRefusals() {
+    return with(faults.stream().map(fault -> fault.wasRefused() ? fault.withoutFailure() : fault));
+  }
+
+  private Run with(Stream<FaultSpan> others) {
+    return new Run(
+        evidence,
+        endNs,
+        ended,
+        leaders,
+        others.toList(),
+        commits,
+        writeSpans,
+        operations,
+        silences);
   }
 }

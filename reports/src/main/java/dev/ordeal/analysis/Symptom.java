@@ -23,7 +23,9 @@ public record Symptom(Part part, List<String> members, String observation) {
     POOLER,
     /** Something between the clients and a working server. */
     ROUTE,
-    APPLICATION
+    APPLICATION,
+    /** The tags of the nodes, which their agents obeyed. */
+    TAGS
   }
 
   public Symptom {
@@ -43,6 +45,7 @@ public record Symptom(Part part, List<String> members, String observation) {
       case POOLER -> "the pooler of " + names;
       case ROUTE -> "the route to " + names;
       case APPLICATION -> "the application";
+      case TAGS -> "the tags of " + names;
     };
   }
 }

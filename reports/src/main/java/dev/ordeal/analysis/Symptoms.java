@@ -33,6 +33,7 @@ public final class Symptoms {
   private static final Optional<Integer> HEALTHY = Optional.of(200);
 
   private final Run run;
+  private final List<String> neverPromoted;
   private final RunDescription members;
   private final Readings<Event.CommitProbe> commits;
   private final Readings<Event.ServerSample> servers;
@@ -45,8 +46,17 @@ public final class Symptoms {
   private final Readings<Event.ApplicationCall> calls;
   private final Readings<Event.AddressSample> addresses;
 
+  /** For a cluster in which every node may be promoted. */
   public Symptoms(Run run) {
+    this(run, List.of());
+  }
+
+  /**
+   * @param neverPromoted the nodes whose tags exclude them from a failover
+   */
+  public Symptoms(Run run, List<String> neverPromoted) {
     this.run = run;
+    this.neverPromoted = List.copyOf(neverPromoted);
     Evidence all = run.evidence();
     members = all.run();
     commits = new Readings<>(all.list(Event.CommitProbe.class), s -> s.node(), s -> s.sentNs());
@@ -194,12 +204,19 @@ public final class Symptoms {
           last.node(),
           "it had lost the leader key, although the store accepted writes");
     }
-    return running.isEmpty()
-        ? ofSilentServer(last.node(), at)
-        : Optional.of(
-            new Symptom(
-                Part.AGENT,
+    if (running.isEmpty()) {
+      return ofSilentServer(last.node(), at);
+    }
+    List<String> eligible = running.stream().filter(node -> !neverPromoted.contains(node)).toList();
+    return Optional.of(
+        eligible.isEmpty()
+            ? new Symptom(
+                Part.TAGS,
                 running,
+                "every running node is tagged `nofailover` or has `failover_priority` 0")
+            : new Symptom(
+                Part.AGENT,
+                eligible,
                 "the leader key stayed free, although the store accepted writes"));
   }
 

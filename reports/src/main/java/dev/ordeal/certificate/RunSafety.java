@@ -201,7 +201,7 @@ public record RunSafety(
 
   /** The findings of the runs together, in whose headlines a loss has its number. */
   public static List<SafetyFinding> headlines(List<RunSafety> runs) {
-    return SafetyText.counted(SafetyFinding.ofRuns(runs), runs);
+    return SafetyText.counted(SafetyFinding.ofRuns(runs), SafetyText.lossWithCertainty(runs));
   }
 
   /** Whether {@code finding} is a loss or a split brain that no promise forbids. */

@@ -10,6 +10,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,8 @@ public record Safety(
   public static final String LOST_WRITES = "acknowledged-writes-lost";
   public static final String LEADERS = "leaders-at-once";
 
+  private static final Function<Evidence, Safety> EVALUATION = Safety::evaluate;
+
   /** For a trial of which nothing else is known. */
   public Safety(Found lostWrites, Found leaders) {
     this(lostWrites, leaders, Optional.empty(), Optional.empty());
@@ -39,7 +42,12 @@ public record Safety(
 
   /** The only computation of the safety facts; every output shows its result. */
   public static Safety of(Evidence evidence) {
-    Run run = Run.of(evidence);
+    return evidence.once(EVALUATION);
+  }
+
+  private static Safety evaluate(Evidence evidence) {
+    // The facts say what happened, even if the cluster refused a part of the scenario.
+    Run run = Run.of(evidence).withoutRefusals();
     Verdict lost = Judge.judge(new AcknowledgedWritesLost(0, 0), run);
     Verdict leaders = Judge.judge(new LeadersAtOnce(1), run);
     return new Safety(

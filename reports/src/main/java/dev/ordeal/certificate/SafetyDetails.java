@@ -1,13 +1,13 @@
 package dev.ordeal.certificate;
 
 import dev.ordeal.analysis.CoverageNotes;
-import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.analysis.WritersAtOnce;
+import dev.ordeal.checks.AcknowledgedWritesLost;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Judge;
@@ -16,7 +16,6 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
-import dev.ordeal.evidence.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The safety facts of a run beyond the two verdicts of {@link Safety}.
@@ -47,9 +45,6 @@ public record SafetyDetails(
     Optional<Overload> overload) {
 
   private static final Check ANY_OUTAGE = new WritesOut(Duration.ofDays(365));
-
-  /** Two intervals at the lowest rate of writes by which an outage is measured. */
-  private static final long USUAL_PAUSE_NS = 200_000_000;
 
   public SafetyDetails {
     notObserved = new TreeMap<>(notObserved);
@@ -78,7 +73,10 @@ public record SafetyDetails(
         reasons.containsKey(SafetyFact.TIME_WITHOUT_WRITES) ? Found.UNKNOWN : Found.of(outage);
     if (run.operations().stream().anyMatch(each -> WriteSpan.isWrite(each.kind()))) {
       addGap(SafetyFact.TIME_WITHOUT_WRITES, outage, reasons);
-      addGap(SafetyFact.LOST_WRITES, lost, reasons);
+      addGap(
+          SafetyFact.LOST_WRITES,
+          unbounded(lost, new AcknowledgedWritesLost(0, Long.MAX_VALUE), run),
+          reasons);
     } else {
       String reason = "Ordeal's clients did not write";
       reasons.putIfAbsent(
@@ -87,7 +85,13 @@ public record SafetyDetails(
         reasons.putIfAbsent(SafetyFact.LOST_WRITES, reason);
       }
     }
-    application.ifPresent(verdict -> addGap(SafetyFact.LOST_WRITES, verdict, reasons));
+    application
+        .map(verdict ->
+            unbounded(
+                verdict,
+                new ApplicationWrites(ApplicationWrites.Kind.LOST, 0, Long.MAX_VALUE),
+                run))
+        .ifPresent(verdict -> addGap(SafetyFact.LOST_WRITES, verdict, reasons));
     addGap(SafetyFact.TWO_PRIMARIES, leaders, reasons);
 
     List<String> notTested = new ArrayList<>(CoverageNotes.untestedParts(evidence));
@@ -118,38 +122,25 @@ public record SafetyDetails(
    * the longest outage began before it.
    */
   private static Run withStartOfMeasurement(Run run) {
-    Optional<Long> start = run.startOf(Phase.FAULTS);
-    if (start.isEmpty()) {
-      return run;
-    }
-    var steps =
-        new FaultSpan(0, "the first step", List.of(), start.get(), start, start, Optional.empty());
-    var fromSteps =
-        new Run(
-            run.evidence(),
-            run.endNs(),
-            run.ended(),
-            run.leaders(),
-            Stream.concat(Stream.of(steps), run.faults().stream()).toList(),
-            run.commits(),
-            run.writeSpans(),
-            run.operations(),
-            run.silences());
-    boolean isEarlier =
-        run.faults().isEmpty()
-            || Outage.longest(fromSteps)
-                .filter(outage ->
-                    Math.min(outage.toNs(), run.faults().getFirst().askedNs()) - outage.fromNs()
-                        > USUAL_PAUSE_NS)
-                .isPresent();
-    return isEarlier ? fromSteps : run;
+    return run.faults().isEmpty() || Outage.beforeFirstFault(run).isPresent()
+        ? run.fromFirstStep()
+        : run;
   }
 
   private static void addGap(SafetyFact fact, Verdict verdict, Map<SafetyFact, String> reasons) {
     if (verdict.outcome() == Outcome.INCONCLUSIVE) {
       String first = verdict.words().replaceFirst("(?s)\\.( .*)?$", "");
       reasons.putIfAbsent(fact, Character.toLowerCase(first.charAt(0)) + first.substring(1));
+    } else if (Found.of(verdict).isLowerBound()) {
+      reasons.putIfAbsent(fact, "the evidence has gaps");
     }
+  }
+
+  /** A broken verdict does not say why its figure is a lower bound; one without a bound does. */
+  private static Verdict unbounded(Verdict verdict, Check anyNumber, Run run) {
+    return verdict.outcome() == Outcome.FAIL && Found.of(verdict).isLowerBound()
+        ? Judge.judge(anyNumber, run)
+        : verdict;
   }
 
   /** The same with what happened in another attempt of the trial. */

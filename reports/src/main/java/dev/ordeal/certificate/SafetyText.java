@@ -50,7 +50,11 @@ final class SafetyText {
                 Outcome.FAIL,
                 "there were " + DAMAGE + permission,
                 BRIEF_DAMAGE)
-            : single(SafetyFinding.LOST_WRITES, run.lostWrites(), loss(runs) + permission, LOSS));
+            : single(
+                SafetyFinding.LOST_WRITES,
+                run.lostWrites(),
+                lossWithCertainty(runs) + permission,
+                LOSS));
     all.add(
         single(
             SafetyFinding.SPLIT_BRAIN,
@@ -233,14 +237,24 @@ final class SafetyText {
             most > 0 ? LOSS : BRIEF_DAMAGE);
   }
 
-  /** The findings of {@code runs}, in whose headlines a loss has its number. */
+  /** The findings of {@code runs}, in whose headlines a loss has its number, as on signed pages. */
   static List<SafetyFinding> counted(List<SafetyFinding> findings, List<RunSafety> runs) {
+    return counted(findings, loss(runs));
+  }
+
+  /** The same with {@code loss} as the headline of a loss. */
+  static List<SafetyFinding> counted(List<SafetyFinding> findings, String loss) {
     return findings.stream()
         .map(each ->
             each.brief().equals(LOSS)
-                ? new SafetyFinding(each.name(), each.outcome(), each.text(), loss(runs))
+                ? new SafetyFinding(each.name(), each.outcome(), each.text(), loss)
                 : each)
         .toList();
+  }
+
+  static String lossWithCertainty(List<RunSafety> runs) {
+    return (runs.stream().anyMatch(run -> run.lostWrites().isLowerBound()) ? "at least " : "")
+        + loss(runs);
   }
 
   private static String loss(List<RunSafety> runs) {

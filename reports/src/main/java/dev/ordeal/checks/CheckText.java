@@ -31,7 +31,7 @@ final class CheckText {
   }
 
   static String between(long atLeast, long atMost) {
-    if (atLeast == atMost) {
+    if (atLeast == atMost && atMost > 0) {
       return "exactly " + atLeast;
     }
     if (atMost == Long.MAX_VALUE) {

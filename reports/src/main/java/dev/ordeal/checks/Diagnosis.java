@@ -11,18 +11,20 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.names.Role;
+import dev.ordeal.world.DurationText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Adds to a broken verdict the part that failed in the time of its witnesses, and the error that
- * this part logged most often. It knows no promise, so it serves users' own checks too.
+ * this part logged most often. It needs only the witnesses, so it serves users' own checks too.
  */
 public final class Diagnosis {
   private static final int MOST_WITNESSES = 3;
@@ -34,15 +36,22 @@ public final class Diagnosis {
   /** The cause is logged before its effect is observed. */
   private static final long LEAD_NS = 1_000_000_000;
 
+  /** The watch may report a new leader after the response to a failover. */
+  private static final long WATCH_DELAY_NS = 1_000_000_000;
+
+  /** Their witnesses are the times in which writes succeeded that were lost later. */
+  private static final Set<String> LOSSES =
+      Set.of("acknowledged-writes-lost", "application-writes-lost", "timelines-lost");
+
   private static final String UNKNOWN = "The evidence does not show which part failed";
 
   private final Run run;
   private final Symptoms symptoms;
   private final String application;
 
-  private Diagnosis(Run run, String application) {
+  private Diagnosis(Run run, String application, List<String> neverPromoted) {
     this.run = run;
-    this.symptoms = new Symptoms(run);
+    this.symptoms = new Symptoms(run, neverPromoted);
     this.application = application;
   }
 
@@ -50,12 +59,14 @@ public final class Diagnosis {
    * The same verdicts, with longer explanations for the broken ones.
    *
    * @param application the name of the application's log
+   * @param neverPromoted the nodes whose tags exclude them from a failover
    */
-  public static List<Verdict> addTo(List<Verdict> verdicts, Evidence evidence, String application) {
+  public static List<Verdict> addTo(
+      List<Verdict> verdicts, Evidence evidence, String application, List<String> neverPromoted) {
     if (Judge.overall(verdicts) != Outcome.FAIL) {
       return verdicts;
     }
-    var diagnosis = new Diagnosis(Run.of(evidence), application);
+    var diagnosis = new Diagnosis(Run.of(evidence), application, neverPromoted);
     return verdicts.stream()
         .map(verdict -> verdict.outcome() == Outcome.FAIL ? diagnosis.addTo(verdict) : verdict)
         .toList();
@@ -63,6 +74,7 @@ public final class Diagnosis {
 
   private Verdict addTo(Verdict verdict) {
     Map<String, String> byPart = new LinkedHashMap<>();
+    boolean isLoss = LOSSES.contains(verdict.promise());
     List<String> named = new ArrayList<>();
     List<Witness> longest =
         verdict.witnesses().stream()
@@ -74,6 +86,10 @@ public final class Diagnosis {
         break;
       }
       for (Symptom symptom : symptoms.during(witness.fromNs(), witness.toNs(), nodes(witness))) {
+        if (isLoss && symptom.part() == Part.ROUTE) {
+          // Failed requests do not explain why successful ones were lost.
+          continue;
+        }
         // An unknown part is not worth mentioning after a known one.
         Symptom found = symptom.part() == Part.ROUTE ? narrowed(symptom, witness) : symptom;
         if (byPart.size() < (found.part() == Part.ROUTE ? 1 : MOST_PARTS)) {
@@ -82,7 +98,12 @@ public final class Diagnosis {
         }
       }
     }
-    String text = byPart.isEmpty() ? UNKNOWN + "." : String.join(" ", byPart.values());
+    List<String> causes = new ArrayList<>();
+    if (isLoss) {
+      longest.stream().flatMap(this::forcedFailovers).distinct().forEach(causes::add);
+    }
+    causes.addAll(byPart.values());
+    String text = causes.isEmpty() ? UNKNOWN + "." : String.join(" ", causes);
     // The cause may be a fault elsewhere, such as on a synchronous standby.
     String others =
         longest.stream()
@@ -103,6 +124,22 @@ public final class Diagnosis {
             + (others.isEmpty() ? "" : " In force elsewhere: " + others + "."),
         verdict.witnesses(),
         verdict.figures());
+  }
+
+  /** A sentence for the first forced failover that changed the leader after the witness began. */
+  private Stream<String> forcedFailovers(Witness witness) {
+    return run.faults().stream()
+        .filter(fault -> fault.fault().equals("failover") && fault.appliedNs().isPresent())
+        .filter(fault ->
+            run.leaders().spans().stream()
+                .anyMatch(term ->
+                    fault.concerns(term.node())
+                        && term.fromNs() > Math.max(fault.askedNs(), witness.fromNs())
+                        && term.fromNs() <= fault.startNs() + WATCH_DELAY_NS))
+        .limit(1)
+        .map(fault ->
+            "A failover to %s was forced at %s, which promotes a node even if it lacks acknowledged writes."
+                .formatted(fault.targets().getFirst(), DurationText.seconds(fault.askedNs())));
   }
 
   private static long lengthNs(Witness witness) {
@@ -146,6 +183,10 @@ public final class Diagnosis {
   }
 
   private String describe(Symptom symptom, Witness witness) {
+    if (symptom.part() == Part.TAGS) {
+      return "No failover was possible: %s (%s)."
+          .formatted(symptom.observation(), String.join(", ", symptom.members()));
+    }
     String faults =
         faults(witness)
             .filter(fault -> symptom.members().stream().anyMatch(fault::concerns))

@@ -195,7 +195,9 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
               .formatted(node, CheckText.from(lastSeenBehind, until)));
     } else if (!streams) {
       findings.gap(
-          node + " was not streaming yet when the run ended at " + DurationText.seconds(to));
+          node
+              + " was not streaming yet when the observation ended at "
+              + DurationText.seconds(to));
     }
     return until;
   }

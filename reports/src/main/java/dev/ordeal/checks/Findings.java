@@ -28,6 +28,10 @@ final class Findings {
 
   private final Check check;
   private final Run run;
+
+  /** So many of the gaps are refused operations, which hide nothing from the sensors. */
+  private final long refusals;
+
   private final List<String> violations = new ArrayList<>();
   private final List<String> gaps = new ArrayList<>();
   private final Map<Silence, List<String>> silent = new LinkedHashMap<>();
@@ -57,6 +61,7 @@ final class Findings {
                 gap(
                     "The run did not finish; its evidence stops at "
                         + DurationText.seconds(run.endNs())));
+    refusals = run.faults().stream().filter(FaultSpan::wasRefused).count();
     for (FaultSpan fault : run.faults()) {
       fault
           .failure()
@@ -189,7 +194,7 @@ final class Findings {
 
   /** The verdict; {@code held} is the explanation of a pass. */
   Verdict verdict(String held) {
-    boolean isComplete = gaps.isEmpty() && silent.isEmpty();
+    boolean isComplete = gaps.size() == refusals && silent.isEmpty();
     if (!excusedByOverload.isEmpty() && !excusedByOverload.contains(false)) {
       gaps.addFirst("The machine was overloaded, which may explain this time");
       gaps.addAll(1, violations);

@@ -20,4 +20,9 @@ public record Verdict(
     witnesses = List.copyOf(witnesses);
     figures = List.copyOf(figures);
   }
+
+  /** A stored bound as checks word it; stored results may spell a maximum of zero differently. */
+  public static String normalBound(String stored) {
+    return stored.equals("exactly 0") ? "at most 0" : stored;
+  }
 }

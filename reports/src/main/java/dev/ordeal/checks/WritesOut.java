@@ -15,6 +15,7 @@ import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Holds if after the first fault, the longest time without an acknowledged write through the
@@ -26,6 +27,9 @@ import java.util.Optional;
  * the leader key is free), election (until the new leader holds it), promotion (until that node
  * commits a probe's write), routing (until the proxy marks it up) and client (until the
  * acknowledgement). A phase is unknown if its start or end was not sampled.
+ *
+ * <p>An outage that was under way at the first fault is reported with its part before that fault.
+ * If only that part makes it too long, the verdict is inconclusive.
  *
  * <p>Outages in which a leader's node failed before it had been the leader for {@code afterLeading}
  * do not count. With synchronous replication a new leader has no synchronous standby at first: what
@@ -55,7 +59,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
    */
   public static Optional<Outage> outage(List<Check> promises, Run run) {
     return among(promises)
-        .map(promise -> promise.longest(run))
+        .map(promise -> promise.longest(run).map(outage -> whole(outage, run)))
         .orElseGet(() -> Outage.longest(run));
   }
 
@@ -92,6 +96,15 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
 
   @Override
   public Verdict judge(Run run) {
+    return judge(run, outage -> whole(outage, run));
+  }
+
+  /** The verdict without the part of an outage that lies before the first fault. */
+  public Verdict judgeSinceFirstFault(Run run) {
+    return judge(run, outage -> outage);
+  }
+
+  private Verdict judge(Run run, UnaryOperator<Outage> extension) {
     var findings = new Findings(this, run);
     findings.needFault();
     Optional<Outage> longest = longest(run);
@@ -99,7 +112,8 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
       findings.gap("No write was scheduled after a fault");
       return findings.verdict("");
     }
-    Outage outage = longest.get();
+    Outage outage = extension.apply(longest.get());
+    long beforeFaultNs = longest.get().fromNs() - outage.fromNs();
     long triedNs = checkSchedule(run, outage, findings);
     long provenNs = Math.max(0, Math.min(triedNs, answeredForNs(run, outage)));
     findings.harmSeconds("writes out", provenNs);
@@ -114,12 +128,17 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     if (run.evidence().run().versions().containsKey(CoverageNotes.DATA)) {
       WalRate.of(run).ifPresent(rate -> findings.figure(WalRate.FIGURE, Math.rint(rate), "B"));
     }
-    String sentence = describe(run, outage) + ignoredOutage(run, outage);
+    String sentence =
+        describe(run, outage) + ignoredOutage(run, outage) + earlierOutage(run, outage);
     findings.witness(sentence, outage.backAt().stream().toList(), outage.fromNs(), outage.toNs());
-    if (provenNs > atMost.toNanos()) {
-      findings.tooSlow(outage.ended() ? provenNs : Long.MAX_VALUE, atMost);
+    if (provenNs - beforeFaultNs > atMost.toNanos()) {
+      findings.tooSlow(outage.ended() ? provenNs - beforeFaultNs : Long.MAX_VALUE, atMost);
       findings.violation(sentence + "; the promise allows " + DurationText.of(atMost));
-      new OutageSettings(run, outage).explain().forEach(findings::violation);
+      new OutageSettings(run, longest.get()).explain().forEach(findings::violation);
+    } else if (provenNs > atMost.toNanos()) {
+      findings.gap(
+          "%s; the promise allows %s, but %s of that time was before the first fault"
+              .formatted(sentence, DurationText.of(atMost), DurationText.of(beforeFaultNs)));
     }
     if (!outage.ended()) {
       findings.gap(sentence + "; the full length is unknown");
@@ -129,6 +148,23 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
 
   private Optional<Outage> longest(Run run) {
     return Outage.longest(run, outage -> tooEarly(outage, run).isEmpty());
+  }
+
+  /** The outage with its part before the first fault, which the safety fact includes too. */
+  private static Outage whole(Outage outage, Run run) {
+    return Outage.beforeFirstFault(run).filter(all -> all.toNs() == outage.toNs()).orElse(outage);
+  }
+
+  /** The outage that the safety fact states, if it is another one. */
+  private static String earlierOutage(Run run, Outage counted) {
+    return Outage.beforeFirstFault(run)
+        .filter(earlier -> earlier.toNs() != counted.toNs())
+        .map(earlier ->
+            "; the outage of %s %s does not count, because it began before the first fault"
+                .formatted(
+                    DurationText.of(earlier.lengthNs()),
+                    CheckText.from(earlier.fromNs(), earlier.toNs())))
+        .orElse("");
   }
 
   private Optional<EarlyFailure> tooEarly(Outage outage, Run run) {
@@ -166,7 +202,7 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
             .formatted(
                 DurationText.of(outage.lengthNs()), CheckText.from(outage.fromNs(), outage.toNs()));
     if (!outage.ended()) {
-      return span + ", when the run ended";
+      return span + ", when the last write was scheduled";
     }
     Optional<String> before = run.leaders().lastUpTo(outage.fromNs()).map(Span::node);
     if (before.filter(leader -> committedThroughout(run, leader, outage)).isPresent()) {

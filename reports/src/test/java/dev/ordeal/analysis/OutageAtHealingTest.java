@@ -99,4 +99,11 @@ class OutageAtHealingTest {
     assertThat(OutageAtHealing.explain(Run.of(resumed.build()), _ -> true).isPresent())
         .isEqualTo(counts);
   }
+
+  @Test
+  void a_further_step_is_not_advised_after_a_step_that_failed() {
+    assertThat(explanation(14_000, true)).get().asString().contains("end with `expect");
+    run.add(new Event.StepEnded(10_000_000_000L, 1, false, "no write was acknowledged"));
+    assertThat(explanation(14_000, true)).get().asString().endsWith("`power-off node1`");
+  }
 }

@@ -6,11 +6,15 @@ import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.OverloadTest;
 import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.checks.ApplicationRuns;
+import dev.ordeal.checks.LeadersAtOnce;
+import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Runs;
+import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.Phase;
+import dev.ordeal.evidence.Range;
 import dev.ordeal.evidence.Sensor;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,5 +188,29 @@ class RunSafetyTest {
     assertThat(
             certificate(OverloadTest.stolen(6_000, 500).phase(5_000, Phase.FAULTS).ended(20_000)))
         .contains("hypervisor withheld the CPUs for 500 ms");
+  }
+
+  @Test
+  void a_refused_operation_leaves_the_facts_observed_and_the_promises_inconclusive() {
+    EvidenceBuilder run = Runs.failover().refused(14_000, 2, "switchover", "node2", "node1");
+
+    assertThat(lines(run))
+        .startsWith("time without writes: 3.402 s", "lost writes: none", "split brain: none");
+    Verdict promised = new LeadersAtOnce(1).judge(run.build());
+    assertThat(promised.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(promised.figures().getFirst().text()).isEqualTo("1");
+  }
+
+  @Test
+  void a_loss_in_an_unfinished_run_is_a_lower_bound() {
+    var run =
+        new EvidenceBuilder()
+            .leader(1, "node1")
+            .appends("node1", 10, 2_000, 10, 1)
+            .rows(2_000, "node1", "w1", new Range(0, 1_900));
+
+    assertThat(lines(run).get(1))
+        .startsWith("lost writes: at least 9 acknowledged writes were lost")
+        .contains("not fully observed: the run did not finish");
   }
 }

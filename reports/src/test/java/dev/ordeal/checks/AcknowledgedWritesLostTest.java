@@ -169,4 +169,10 @@ class AcknowledgedWritesLostTest {
                 + " s\\.");
     assertThat(Runs.witnessNodes(NONE, run)).containsExactly("node2");
   }
+
+  @Test
+  void a_bound_of_zero_is_worded_like_any_other_maximum() {
+    assertThat(new AcknowledgedWritesLost(0, 0).bound()).isEqualTo("at most 0");
+    assertThat(new AcknowledgedWritesLost(2, 2).bound()).isEqualTo("exactly 2");
+  }
 }

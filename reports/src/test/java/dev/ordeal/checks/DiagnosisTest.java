@@ -72,7 +72,8 @@ class DiagnosisTest {
             List.of(new Witness("", List.of(nodes), FROM, TO)),
             List.of());
     var held = new Verdict("other", "", Outcome.PASS, "Held.", broken.witnesses(), List.of());
-    List<Verdict> verdicts = Diagnosis.addTo(List.of(broken, held), stored.read(), "shop");
+    List<Verdict> verdicts =
+        Diagnosis.addTo(List.of(broken, held), stored.read(), "shop", List.of());
     assertThat(verdicts.getLast()).isEqualTo(held);
     return verdicts.getFirst().words();
   }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.ordeal.analysis.Run;
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Sensor;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -169,7 +171,7 @@ class WritesOutTest {
             .appends("node1", 0, 5_000, 10, 1)
             .failing(5_000, 9_000, 10, ClientOutcome.DEFINITE)
             .ended(9_000);
-    Runs.fails(atMost(3_000), run, "to 8.990 s, when the run ended");
+    Runs.fails(atMost(3_000), run, "to 8.990 s, when the last write was scheduled");
     Runs.cannotSay(atMost(5_000), run, "full length is unknown");
   }
 
@@ -273,5 +275,33 @@ class WritesOutTest {
             .ended(12_000);
     assertThat(Runs.figure(atMost(5_000), run, "detection")).isCloseTo(3.0, within(0.02));
     assertThat(Runs.figure(atMost(5_000), run, "election")).isNaN();
+  }
+
+  /** Writes stall from 6 s to {@code backMs}, and the first fault comes at 8 s. */
+  private static EvidenceBuilder stalledBeforeTheFault(long backMs) {
+    return new EvidenceBuilder()
+        .phase(5_000, Phase.FAULTS)
+        .appends("node1", 0, 6_010, 10, 1)
+        .failing(6_010, backMs, 10, ClientOutcome.DEFINITE)
+        .appends("node1", backMs, 12_000, 10, 1)
+        .fault(8_000, 11_000, 1, "kill", "node2")
+        .ended(12_000);
+  }
+
+  @Test
+  void an_outage_that_began_before_the_first_fault_has_one_length() {
+    EvidenceBuilder run = stalledBeforeTheFault(9_000);
+
+    assertThat(Runs.figure(atMost(4_000), run, "writes out"))
+        .isEqualTo(RunSafety.of(run.build(), List.of()).outage().value().orElseThrow());
+    Runs.passes(atMost(4_000), run);
+    Runs.cannotSay(atMost(2_000), run, "for 3 s", "before the first fault");
+    Runs.fails(atMost(500), run, "for 3 s");
+  }
+
+  @Test
+  void a_longer_outage_before_the_first_fault_is_named() {
+    assertThat(atMost(500).judge(stalledBeforeTheFault(7_000).build()).words())
+        .contains("the outage of 1 s", "does not count, because it began before the first fault");
   }
 }

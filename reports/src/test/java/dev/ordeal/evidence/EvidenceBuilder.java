@@ -296,4 +296,12 @@ public final class EvidenceBuilder {
         event -> event instanceof Event.PhaseStarted start && start.phase() == Phase.HEAL);
     return this;
   }
+
+  /** An operation that the cluster refuses at once. */
+  public EvidenceBuilder refused(long atMs, int id, String operation, String... targets) {
+    mark(atMs, id, operation, FaultMark.ASKED, targets);
+    return add(
+        new Event.FaultMarked(
+            atMs * MS, id, operation, List.of(targets), FaultMark.FAILED, "REST API", "412 no"));
+  }
 }

@@ -1,13 +1,17 @@
 package dev.ordeal.certify;
 
+import dev.ordeal.analysis.Outage;
+import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Found;
 import dev.ordeal.certificate.Safety;
 import dev.ordeal.certificate.SafetyDetails;
 import dev.ordeal.certificate.TrialRecord;
+import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.checks.WritesOut;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.evidence.Evidence;
@@ -103,7 +107,7 @@ public record CertifiedEvidence(
   }
 
   /** The facts that are stated although they were not observed, or with another time. */
-  private static Stream<SafetyFact> unfounded(Safety stated, Safety evaluated) {
+  static Stream<SafetyFact> unfounded(Safety stated, Safety evaluated) {
     if (stated.details().isEmpty() || evaluated.details().isEmpty()) {
       return Stream.empty();
     }
@@ -111,9 +115,23 @@ public record CertifiedEvidence(
     SafetyDetails shown = evaluated.details().get();
     return Stream.of(SafetyFact.values())
         .filter(fact ->
-            (shown.notObserved().containsKey(fact) && !claimed.notObserved().containsKey(fact))
+            (shown.notObserved().containsKey(fact)
+                    && !claimed.notObserved().containsKey(fact)
+                    && !isViolated(fact, stated))
                 || (fact == SafetyFact.TIME_WITHOUT_WRITES
+                    && claimed.outage().outcome() != Outcome.INCONCLUSIVE
                     && !agree(claimed.outage(), shown.outage())));
+  }
+
+  /** Gaps in the evidence do not put a violation in doubt. */
+  private static boolean isViolated(SafetyFact fact, Safety stated) {
+    return switch (fact) {
+      case TIME_WITHOUT_WRITES -> false;
+      case LOST_WRITES ->
+          stated.lostWrites().outcome() == Outcome.FAIL
+              || stated.applicationLoss().outcome() == Outcome.FAIL;
+      case TWO_PRIMARIES -> stated.leaders().outcome() == Outcome.FAIL;
+    };
   }
 
   /** Certificates before version 3 state nothing about the application. */
@@ -137,7 +155,10 @@ public record CertifiedEvidence(
             "%s: the certificate counts this trial as complete, but it is %s: %s"
                 .formatted(run.path(), verdict.outcome().text(), verdict.words()));
       }
-      if (certified != null && !agree(certified, found) && !lacksOnlyWait(certified, verdict)) {
+      if (certified != null
+          && !agree(certified, found)
+          && !lacksOnlyWait(certified, verdict)
+          && !countsFromFirstFault(certified, verdict, scenario.promises(), Run.of(evidence))) {
         contradictions.add(
             "%s: %s is %s, but the certificate states %s"
                 .formatted(run.path(), verdict.promise(), describe(found), describe(certified)));
@@ -152,6 +173,17 @@ public record CertifiedEvidence(
         && certified.value().isEmpty()
         && judged.outcome() == Outcome.FAIL
         && judged.figures().stream().anyMatch(figure -> figure.name().equals("never served again"));
+  }
+
+  /** Earlier releases left out the part of an outage that lies before the first fault. */
+  static boolean countsFromFirstFault(
+      Found certified, Verdict judged, List<Check> promises, Run run) {
+    return promises.stream()
+        .anyMatch(check ->
+            check instanceof WritesOut promise
+                && promise.promise().equals(judged.promise())
+                && Outage.beforeFirstFault(run).isPresent()
+                && agree(certified, Found.of(promise.judgeSinceFirstFault(run))));
   }
 
   /** No result depends on the figure of an inconclusive verdict, and releases differ in it. */

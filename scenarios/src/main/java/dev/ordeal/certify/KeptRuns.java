@@ -142,9 +142,15 @@ public final class KeptRuns {
             recorded.lostWrites(), recorded.leaders(), shown.degradedSeconds(), shown.details()));
   }
 
-  /** Releases differ in the figure of an inconclusive verdict. */
+  /**
+   * Releases differ in the figure of an inconclusive verdict, and in whether a refused operation
+   * leaves a fact unknown.
+   */
   private static void requireSame(
       String what, Found recorded, Found shown, RunFolder run, String place) {
+    if (recorded.outcome() == Outcome.INCONCLUSIVE && shown.outcome() == Outcome.PASS) {
+      return;
+    }
     if (recorded.outcome() != shown.outcome()
         || (shown.outcome() != Outcome.INCONCLUSIVE && !recorded.value().equals(shown.value()))) {
       throw Derivation.contradiction(
@@ -163,8 +169,6 @@ public final class KeptRuns {
   /** The verdicts that a run got at its end; none if it has no {@code verdict.json}. */
   public static List<Verdict> recordedVerdicts(RunFolder run) {
     Path file = run.path().resolve(RunFolder.VERDICT);
-    return Files.isRegularFile(file)
-        ? StoredJson.read(file, StoredJson.PARTIAL, StoredVerdict.class, 1).verdicts()
-        : List.of();
+    return Files.isRegularFile(file) ? StoredVerdict.verdictsIn(file) : List.of();
   }
 }

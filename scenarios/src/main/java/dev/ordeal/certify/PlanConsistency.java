@@ -4,6 +4,7 @@ import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.FileKind;
 import dev.ordeal.certificate.TestedFile;
 import dev.ordeal.checks.Check;
+import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
@@ -55,7 +56,7 @@ final class PlanConsistency {
     }
     for (int i = 0; i < checks.size(); i++) {
       PlannedPromise promise = promises.get(i);
-      if (!checks.get(i).bound().equals(promise.bound())) {
+      if (!checks.get(i).bound().equals(Verdict.normalBound(promise.bound()))) {
         return Optional.of(
             "%s %s does not match the recorded bound %s"
                 .formatted(promise.name(), promise.terms(), promise.bound()));

@@ -142,7 +142,7 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
                     // them.
                     run.seal();
                   }
-                  StoredVerdict.write(run, judgement, evidence.run());
+                  StoredVerdict.write(run, judgement, evidence);
                   return judgement;
                 }));
   }

@@ -52,7 +52,12 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
                 ModelGap.recordedIn(evidence), ModelGap.unrecordedIn(evidence, scenario).stream())
             .toList();
     return new Judgement(
-        Diagnosis.addTo(Judge.judge(checks, evidence), evidence, applicationLog(scenario)).stream()
+        Diagnosis.addTo(
+                Judge.judge(checks, evidence),
+                evidence,
+                applicationLog(scenario),
+                neverPromoted(scenario))
+            .stream()
             .map(verdict -> limit(verdict, isExceeded(verdict, checks, evidence), reached))
             .map(verdict -> withHint(verdict, scenario))
             .toList(),
@@ -88,6 +93,13 @@ public record Judgement(List<Verdict> verdicts, Expected expected) {
         verdict.words() + hint,
         verdict.witnesses(),
         verdict.figures());
+  }
+
+  private static List<String> neverPromoted(Scenario scenario) {
+    return scenario.plan().nodes().stream()
+        .filter(node -> !scenario.plan().agent().canBePromoted(node))
+        .map(node -> node.value())
+        .toList();
   }
 
   private static String applicationLog(Scenario scenario) {

@@ -1,10 +1,13 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
-import dev.ordeal.evidence.RunDescription;
+import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.evidence.StoredJson;
+import java.nio.file.Path;
 import java.util.List;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationFeature;
@@ -17,6 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param ordeal the version that judged
  * @param scenarioSha256 the scenario with the promises
  * @param asExpected whether the scenario expects every one of these verdicts
+ * @param safety what happened, whether or not a promise forbids it
  */
 public record StoredVerdict(
     int schema,
@@ -24,6 +28,7 @@ public record StoredVerdict(
     String scenarioSha256,
     Outcome outcome,
     boolean asExpected,
+    List<SafetyJson> safety,
     List<Verdict> verdicts) {
   private static final int SCHEMA = 1;
   private static final JsonMapper JSON =
@@ -33,22 +38,35 @@ public record StoredVerdict(
           .build();
 
   public StoredVerdict {
+    safety = List.copyOf(safety);
     verdicts = List.copyOf(verdicts);
   }
 
   /** Writes the verdict into the folder of a finished run, with its checksum. */
-  public static void write(RunFolder folder, Judgement judgement, RunDescription run) {
-    folder.add(RunFolder.VERDICT, of(judgement, run).json());
+  public static void write(RunFolder folder, Judgement judgement, Evidence evidence) {
+    folder.add(RunFolder.VERDICT, of(judgement, evidence).json());
   }
 
-  static StoredVerdict of(Judgement judgement, RunDescription run) {
+  static StoredVerdict of(Judgement judgement, Evidence evidence) {
     return new StoredVerdict(
         SCHEMA,
         OrdealVersion.text(),
-        run.scenarioSha256(),
+        evidence.run().scenarioSha256(),
         judgement.outcome(),
         judgement.surprises().isEmpty(),
+        SafetyJson.of(RunSafety.of(evidence, judgement.verdicts())),
         judgement.verdicts());
+  }
+
+  /** The verdicts in such a file, which may lack the safety facts. */
+  public static List<Verdict> verdictsIn(Path file) {
+    return StoredJson.read(file, StoredJson.PARTIAL, Verdicts.class, SCHEMA).verdicts();
+  }
+
+  private record Verdicts(List<Verdict> verdicts) {
+    Verdicts {
+      verdicts = List.copyOf(verdicts);
+    }
   }
 
   String json() {

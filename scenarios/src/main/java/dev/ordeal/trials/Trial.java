@@ -121,7 +121,7 @@ public final class Trial {
     var run = new RunFolder(folder);
     Evidence evidence = run.read();
     Judgement judgement = Judgement.of(scenario, evidence);
-    StoredVerdict.write(run, judgement, evidence.run());
+    StoredVerdict.write(run, judgement, evidence);
     return new Result(folder, evidence, judgement, scenario.promises());
   }
 

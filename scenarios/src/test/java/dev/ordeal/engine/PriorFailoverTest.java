@@ -62,6 +62,12 @@ class PriorFailoverTest {
         new Event.CommandEnded(
             8_000_000_000L, 7_000_000_000L, "node1", "pg_ctl stop", Optional.of(0), "");
 
-    assertThat(Judge.overall(verdicts(run(8_000, 9_500).add(command)))).isEqualTo(Outcome.PASS);
+    // Writes are out for 4 s, of which 2 s are before the fault.
+    List<Verdict> verdicts =
+        Judge.judge(
+            List.of(new StepsCompleted(), new WritesOut(Duration.ofSeconds(5))),
+            run(8_000, 9_500).add(command).build());
+
+    assertThat(Judge.overall(verdicts)).isEqualTo(Outcome.PASS);
   }
 }

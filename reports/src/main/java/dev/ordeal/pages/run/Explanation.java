@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -81,14 +82,14 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
             cause.promise().equals("writes-out") && writes.isPresent()
                 ? writes.get().strip() + " Promised: %s.".formatted(cause.bound())
                 : firstSentence(cause.words());
-        yield why + others("Also broken: ", causes);
+        yield why + others("Also broken: ", causes, Explanation::describe);
       }
       case INCONCLUSIVE ->
           causes.isEmpty()
               ? "No promise was judged."
               : unknown(causes.getFirst())
                   + firstSentence(causes.getFirst().words())
-                  + others("Also inconclusive: ", causes)
+                  + others("Also inconclusive: ", causes, Verdict::promise)
                   + (causes.size() < judged ? " " + held(judged - causes.size(), "other ") : "");
     };
   }
@@ -109,20 +110,21 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
         : "It cannot be ruled out that %s. ".formatted(broken);
   }
 
-  private static String others(String beginning, List<Verdict> causes) {
+  private static String others(
+      String beginning, List<Verdict> causes, Function<Verdict, String> text) {
     int more = causes.size() - 1 - MOST_OTHERS;
     return causes.size() < 2
         ? ""
         : causes.stream()
             .skip(1)
             .limit(MOST_OTHERS)
-            .map(Explanation::describe)
+            .map(text)
             .collect(
                 Collectors.joining(
                     "; ", " " + beginning, more > 0 ? "; and %d more.".formatted(more) : "."));
   }
 
-  /** With the name of the promise, which readers look for in the scenario. */
+  /** What a broken promise means, with its name, which readers look for in the scenario. */
   private static String describe(Verdict verdict) {
     String broken = Promises.broken(verdict.promise());
     return broken.isEmpty() ? verdict.promise() : "%s (%s)".formatted(broken, verdict.promise());

@@ -58,7 +58,7 @@ record ObjectiveOfRun(Scenario scenario, Judgement judgement, String note) {
     List<String> judged =
         recorded.stream()
             .filter(verdict -> !verdict.promise().equals("story"))
-            .map(verdict -> verdict.promise() + " " + verdict.bound())
+            .map(verdict -> verdict.promise() + " " + Verdict.normalBound(verdict.bound()))
             .toList();
     // Runs of earlier releases have no verdicts on the defaults, or on promises that were left out.
     List<String> own =

@@ -8,6 +8,7 @@ import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.OrdealVersion;
 import dev.ordeal.trials.RepeatCommand;
+import dev.ordeal.trials.SafetyJson;
 import dev.ordeal.trials.SkippedScenario;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;

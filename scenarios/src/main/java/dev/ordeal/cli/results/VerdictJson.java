@@ -6,6 +6,7 @@ import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.trials.OrdealVersion;
+import dev.ordeal.trials.SafetyJson;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

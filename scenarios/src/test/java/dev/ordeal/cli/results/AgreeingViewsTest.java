@@ -8,6 +8,7 @@ import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.promises.Promises;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +89,8 @@ class AgreeingViewsTest {
     for (Verdict verdict : run.judgement().verdicts()) {
       assertVerdict(verdict, views, texts, result);
     }
+    assertNoHarmIsClaimed(run, texts, views.junit());
+    assertFacts(run, views);
     List<String> assessment = views.assessment();
     assertThat(assessment).allSatisfy(text -> assertAssessed(text, writesOut));
     long lost = Math.round(run.safety().lostWrites().value().orElse(0));
@@ -100,6 +103,42 @@ class AgreeingViewsTest {
                   Stream.of("terminal", "runs", "trials", "compare", "soak").map(texts::get),
                   Stream.of(assessment.getFirst())))
           .allSatisfy(text -> assertThat(text.lines().toList().getLast()).contains(loss));
+    }
+  }
+
+  /** Both JSON files have the facts, with the values and the certainty of the promises. */
+  private static void assertFacts(DrawnRun run, RunViews views) {
+    JsonNode facts = views.json().get("safety");
+    JsonNode stored = views.storedVerdict();
+    assertThat(stored.get("safety")).isEqualTo(facts);
+    assertThat(stored.get("outcome").asString()).isEqualTo(run.judgement().outcome().name());
+    Map<String, String> names =
+        Map.of(
+            "writes lost", SafetyFinding.LOST_WRITES,
+            "leaders at once", SafetyFinding.SPLIT_BRAIN,
+            "writes out", SafetyFinding.OUTAGE);
+    for (Verdict verdict : run.judgement().verdicts()) {
+      for (Figure figure : verdict.figures()) {
+        String name = names.get(figure.name());
+        // One primary as a lower bound says nothing about split brain.
+        if (name != null && figure.hasValue() && !figure.text().equals("at least 1")) {
+          JsonNode fact = first(facts, "name", name);
+          assertThat(fact.path("value").asDouble(Double.NaN)).as(name).isEqualTo(figure.value());
+          assertThat(fact.has("at_least")).as(name).isEqualTo(figure.isLowerBound());
+        }
+      }
+    }
+  }
+
+  /** What an inconclusive promise forbids is mentioned only as a possibility. */
+  private static void assertNoHarmIsClaimed(DrawnRun run, Map<String, String> texts, String junit) {
+    String all = String.join("\n", texts.values()) + junit;
+    for (Verdict verdict : run.judgement().verdicts()) {
+      if (verdict.outcome() == Outcome.INCONCLUSIVE) {
+        assertThat(all)
+            .doesNotContainPattern(
+                "(?<!ruled out that )" + Pattern.quote(Promises.broken(verdict.promise())));
+      }
     }
   }
 

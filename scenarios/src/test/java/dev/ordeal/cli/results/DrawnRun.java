@@ -97,7 +97,13 @@ record DrawnRun(
               ? new Range[] {new Range(0, lastKept), new Range(backMs, 19_900)}
               : new Range[] {new Range(0, lastKept)});
     }
-    return (random.nextInt(8) > 0 ? run.ended(20_000) : run).build();
+    if (random.nextInt(8) > 0) {
+      run.ended(20_000);
+    }
+    if (random.nextInt(4) == 0) {
+      run.refused(12_560, 2, "switchover", "node2", "node1");
+    }
+    return run.build();
   }
 
   Path folder() {

@@ -33,6 +33,7 @@ import dev.ordeal.cli.output.VerdictPrinter;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.trials.SoakRound;
 import dev.ordeal.trials.StoredPage;
+import dev.ordeal.trials.StoredVerdict;
 import dev.ordeal.trials.TrialsOverview;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -105,6 +106,14 @@ record RunViews(DrawnRun run) {
   JsonNode json() {
     return JsonMapper.shared()
         .readTree(VerdictJson.of(run.result(), run.judgement(), run.evidence().run()));
+  }
+
+  /** The content of {@code verdict.json}. */
+  JsonNode storedVerdict() {
+    var folder = new RunFolder(run.folder());
+    folder.seal();
+    StoredVerdict.write(folder, run.judgement(), run.evidence());
+    return JsonMapper.shared().readTree(run.folder().resolve(RunFolder.VERDICT));
   }
 
   String junit() {

@@ -1,4 +1,4 @@
-package dev.ordeal.cli.results;
+package dev.ordeal.trials;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param atLeast present if the value is only a lower bound
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
-record SafetyJson(
+public record SafetyJson(
     String name,
     Outcome outcome,
     String words,
@@ -26,7 +26,7 @@ record SafetyJson(
     @JsonProperty("at_least") Optional<Boolean> atLeast) {
 
   /** The positions of the first two are released. */
-  static List<SafetyJson> of(RunSafety run) {
+  public static List<SafetyJson> of(RunSafety run) {
     return Stream.of(
             Map.entry(SafetyFinding.LOST_WRITES, run.lostWrites()),
             Map.entry(SafetyFinding.SPLIT_BRAIN, run.primaries()),
