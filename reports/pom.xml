@@ -29,7 +29,7 @@
         <executions>
           <execution>
             <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/EvidenceBuilder*</include></includes></configuration>
+            <configuration><includes><include>**/EvidenceBuilder*</include><include>**/checks/Runs*</include></includes></configuration>
           </execution>
         </executions>
       </plugin>
