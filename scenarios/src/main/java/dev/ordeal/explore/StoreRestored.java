@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The store comes back with other contents: from a snapshot that names a former leader, or empty
@@ -66,7 +65,8 @@ record StoreRestored(boolean empty, boolean excusesAgents) implements ScheduleKi
 
   /**
    * The draft without the promises that no agent can keep if a snapshot is restored while one node
-   * has been cut off from the store and the others are down. That node sees only an outage.
+   * has been cut off from the store and the others are down. If they fail before it has asked them,
+   * it sees only an outage.
    */
   static DraftScenario excusedIfUnnoticed(DraftScenario draft) {
     List<DraftStep> steps = draft.steps();
@@ -90,6 +90,6 @@ record StoreRestored(boolean empty, boolean excusesAgents) implements ScheduleKi
   }
 
   private static boolean stopsNode(DraftStep step) {
-    return Set.of("power-off", "kill").contains(step.verb()) && step.meaning() instanceof String;
+    return List.of("power-off", "kill").contains(step.verb()) && step.meaning() instanceof String;
   }
 }

@@ -25,7 +25,7 @@ public final class PeersToAsk {
   public static SortedMap<String, String> addresses(Observation seen) {
     boolean busy = seen.job().filter(job -> !JobInProgress.isSuperseded(seen, job)).isPresent();
     boolean needed = JobStalled.needsPeers(seen) || (!busy && needed(seen));
-    if (!needed || !seen.storeReachable()) {
+    if (!(seen.storeReachable() ? needed : mayMissLeader(seen))) {
       return new TreeMap<>();
     }
     SortedMap<String, String> addresses = new TreeMap<>();
@@ -49,6 +49,14 @@ public final class PeersToAsk {
             && seen.isNamedLeader()
             && seen.store().failsafe().containsKey(seen.me());
     return applies ? Optional.of(FailsafeList.toAsk(seen.store(), seen.me())) : Optional.empty();
+  }
+
+  /**
+   * A replica that is cut off from the store learns of later leaders from the other members'
+   * records. Otherwise it could not tell a restored snapshot from the end of an outage.
+   */
+  private static boolean mayMissLeader(Observation seen) {
+    return seen.server().isReplica() && seen.job().isEmpty() && !seen.lease().holds(seen.now());
   }
 
   /**

@@ -38,4 +38,11 @@ class PeersToAskTest {
   void without_a_leader_all_members_are_asked() {
     asks(Seen.replica().noLeader(), "node2", "node3");
   }
+
+  @Test
+  void a_replica_without_the_store_asks_once_its_lease_has_run_out() {
+    asks(Seen.replica().storeUnreachable());
+    asks(Seen.replica().storeUnreachable().leaseRunOut(), "node2", "node3");
+    asks(Seen.leader().storeUnreachable().leaseRunOut());
+  }
 }
