@@ -47,7 +47,8 @@
     <curator.version>5.9.0</curator.version>
     <consul-client.version>1.12.2</consul-client.version>
     <d3.version>7.9.2</d3.version>
-    <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
+    <!-- The version that our libraries ask for, so that a project that depends on Ordeal resolves the same. -->
+    <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
