@@ -80,7 +80,7 @@ public record ClusterRecord(
       return known;
     }
     return (known.isAheadOf(store) ? known : known.inEpoch(store.epoch().number()).updatedBy(seen))
-        .withTimelines(cluster, store);
+        .withTimelines(cluster, seen);
   }
 
   /** Whether the store has gone back to an earlier state, or has been replaced. */
@@ -200,12 +200,18 @@ public record ClusterRecord(
             members);
   }
 
-  private ClusterRecord withTimelines(Optional<String> cluster, StoreView store) {
+  private ClusterRecord withTimelines(Optional<String> cluster, Observation seen) {
+    StoreView store = seen.store();
+    // A leader that was promoted manually may hand over before it has written the history.
+    int led =
+        seen.isNamedLeader() && seen.server().isPrimary()
+            ? seen.server().wal().timeline().orElse(0)
+            : 0;
     int claim = store.timelines().claim().timeline();
     return new ClusterRecord(
         cluster.or(() -> systemIdentifier),
         epoch,
-        Math.max(timeline, Math.max(store.timeline(), claim)),
+        Math.max(Math.max(timeline, led), Math.max(store.timeline(), claim)),
         Stream.concat(claims.stream(), Stream.of(claim)).toList(),
         historySeen || store.timelines().history().isPresent(),
         leader,

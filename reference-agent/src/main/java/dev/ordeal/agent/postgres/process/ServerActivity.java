@@ -67,11 +67,20 @@ public record ServerActivity(Path proc) {
     Stream<ProcessHandle> sending =
         children.stream()
             .filter(child -> stopping && read(child, "cmdline").contains(": walsender "));
-    Stream<ProcessHandle> working =
-        startup.isEmpty()
-            ? Stream.concat(ofType(children, "checkpointer"), Stream.concat(archiving, sending))
-            : startup.stream();
-    return working.mapToLong(this::work).sum();
+    if (!startup.isEmpty()) {
+      return startup.stream().mapToLong(this::work).sum();
+    }
+    return Stream.concat(ofType(children, "checkpointer"), archiving).mapToLong(this::work).sum()
+        + sending.mapToLong(this::walRead).sum();
+  }
+
+  /**
+   * CPU time shows no progress here: while a standby answers without confirming the last record,
+   * its WAL sender asks again at once ({@code WalSndDone}).
+   */
+  private long walRead(ProcessHandle sender) {
+    String io = io(sender);
+    return io.isEmpty() ? work(sender) : counter(io, "rchar") / BYTES_PER_UNIT;
   }
 
   private Stream<ProcessHandle> ofType(List<ProcessHandle> children, String type) {

@@ -75,4 +75,10 @@ class ClusterRecordTest {
             TimelineClaim.next(Seen.replica().record(record("71", 0, "node2", 5)).now()).timeline())
         .isEqualTo(5);
   }
+
+  @Test
+  void the_timeline_of_a_leader_is_recorded_before_the_history_has_it() {
+    assertThat(ClusterRecord.after(Seen.leader().timeline(2).now()).timeline()).isEqualTo(2);
+    assertThat(ClusterRecord.after(Seen.leader().timeline(2).noLeader().now()).timeline()).isZero();
+  }
 }

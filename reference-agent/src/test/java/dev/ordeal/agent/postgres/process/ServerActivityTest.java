@@ -65,4 +65,14 @@ final class ServerActivityTest {
     assertThat(ServerActivity.LOCAL.of(Optional.empty(), false)).contains(0L);
     assertThat(new ServerActivity(proc).of(Optional.empty(), false)).isEmpty();
   }
+
+  @Test
+  void a_wal_sender_makes_progress_in_a_shutdown_only_by_reading_wal() throws IOException {
+    var activity = new ServerActivity(proc);
+    write(ProcessHandle.current(), "stat", stat(0));
+    write(startup, "cmdline", "postgres: walsender replicator 198.18.0.2(4711) streaming");
+    write(startup, "stat", stat(900));
+    write(startup, "io", "rchar: 8192\nwchar: 0\n");
+    assertThat(activity.of(Optional.of(postmaster.toHandle()), true)).contains(2L);
+  }
 }

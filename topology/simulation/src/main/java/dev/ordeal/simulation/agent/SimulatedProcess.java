@@ -72,7 +72,7 @@ final class SimulatedProcess implements ServerProcess {
   /** Simulated work takes a finite time, so it stalls only for a frozen process or the archive. */
   @Override
   public Optional<Long> activity(boolean stopping) {
-    return Optional.of(server.isWorking() ? world.nanos() : 0);
+    return Optional.of(server.isWorking() ? server.confirmedAtShutdown().orElse(world.nanos()) : 0);
   }
 
   @Override

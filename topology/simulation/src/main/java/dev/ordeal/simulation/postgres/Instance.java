@@ -250,10 +250,20 @@ final class Instance implements Host.Listener {
     onEnd.accept(this);
   }
 
+  Optional<Long> confirmedAtShutdown() {
+    return awaitsOnlyStandbys()
+        ? Optional.of(senders.all().stream().mapToLong(WalSender::flushed).sum())
+        : Optional.empty();
+  }
+
+  private boolean awaitsOnlyStandbys() {
+    return phase == ServerPhase.STOPPING
+        && data.state.equals(SimulatedDataDirectory.SHUT_DOWN)
+        && !data.awaitsArchiver;
+  }
+
   private void endIfStandbysFlushed() {
-    boolean stopped =
-        phase == ServerPhase.STOPPING && data.state.equals(SimulatedDataDirectory.SHUT_DOWN);
-    if (stopped && !data.awaitsArchiver && senders.haveAll(data.wal.end())) {
+    if (awaitsOnlyStandbys() && senders.haveAll(data.wal.end())) {
       onEnd.accept(this);
     }
   }

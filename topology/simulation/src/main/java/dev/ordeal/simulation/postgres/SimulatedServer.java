@@ -223,6 +223,11 @@ public final class SimulatedServer {
         && !data.awaitsArchiver;
   }
 
+  /** The sum of the standbys' positions, if a shutdown waits for nothing else. */
+  public Optional<Long> confirmedAtShutdown() {
+    return Optional.ofNullable(instance).flatMap(Instance::confirmedAtShutdown);
+  }
+
   /** SIGKILL to a client backend; false where there is none. */
   public boolean killBackend() {
     Instance now = instance;
