@@ -22,6 +22,15 @@ public final class ServerPromotion {
   private final ServerStop stop;
   private final PromotionTarget target;
 
+  private volatile Optional<Request> requested = Optional.empty();
+
+  /**
+   * The last request to promote.
+   *
+   * @param startupProcess that has received it; empty if the server has not answered
+   */
+  private record Request(long starts, Optional<Long> startupProcess) {}
+
   public ServerPromotion(ServerOperations operations, WalArchive archive) {
     this.parts = operations.parts();
     this.inspection = operations.inspection();
@@ -49,7 +58,7 @@ public final class ServerPromotion {
     int ownTimeline =
         inspection.last().flatMap(server -> server.wal().timeline()).orElseGet(this::queryTimeline);
     parts.directory().releaseReserveIfFull();
-    boolean skips = skipTimelines(ownTimeline, timeline);
+    boolean skips = !awaitsEarlierAttempt() && skipTimelines(ownTimeline, timeline);
     long starts = parts.state().starts();
     try {
       awaitEndOfRecovery();
@@ -70,6 +79,32 @@ public final class ServerPromotion {
     } catch (PortFailure e) {
       throw new PortFailure.Unavailable("promoted, but " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Whether the server is about to complete an earlier request. One that is still working on it is
+   * stopped: it may have chosen its timeline already, and the placeholders for this attempt would
+   * then be archived after its history file.
+   */
+  private boolean awaitsEarlierAttempt() {
+    Optional<Request> earlier = requested.filter(last -> last.starts() == parts.state().starts());
+    if (earlier.isEmpty()) {
+      return false;
+    }
+    if (!parts.directory().hasStandbySignal()) {
+      return true;
+    }
+    try {
+      Optional<Long> startup = earlier.get().startupProcess();
+      if (startup.isPresent() && !startup.equals(parts.queries().startupInRecovery())) {
+        // A crash has dropped the request, or the promotion has just ended.
+        return !parts.directory().hasStandbySignal();
+      }
+    } catch (SQLException e) {
+      throw new PortFailure.Unavailable("could not promote PostgreSQL: " + e.getMessage(), e);
+    }
+    endUnlessPromoted();
+    throw new PortFailure.Unavailable("an earlier request to promote PostgreSQL has not ended");
   }
 
   /** The last inspection has none if the server has been started since it last answered. */
@@ -119,10 +154,13 @@ public final class ServerPromotion {
 
   /** A new startup process shows that the server has restarted its processes. */
   private void awaitEndOfRecovery() throws SQLException {
+    long starts = parts.state().starts();
+    requested = Optional.of(new Request(starts, Optional.empty()));
     Optional<Long> startup = parts.queries().requestPromotion();
     if (startup.isEmpty()) {
       throw new SQLException("could not signal the postmaster");
     }
+    requested = Optional.of(new Request(starts, startup));
     Optional<Long> inRecovery = startup;
     var conflicts = new RecoveryConflicts(parts, "the promotion");
     while (inRecovery.equals(startup)) {
