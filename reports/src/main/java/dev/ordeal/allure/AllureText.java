@@ -13,7 +13,7 @@ import dev.ordeal.checks.VerdictTable;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
-import dev.ordeal.pages.Severity;
+import dev.ordeal.promises.Promises;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +90,7 @@ final class AllureText {
 
   private static String promises(List<Verdict> verdicts) {
     return verdicts.stream()
-        .sorted(Severity.worstFirst())
+        .sorted(Promises.worstFirst())
         .map(Verdict::promise)
         .collect(Collectors.joining(", ", " (", ")"));
   }
@@ -110,7 +110,7 @@ final class AllureText {
   static String expectations(List<Verdict> verdicts, Expected expected) {
     return verdicts.stream()
         .filter(verdict -> verdict.outcome() != Outcome.PASS && !expected.isSurprise(verdict))
-        .sorted(Severity.worstFirst())
+        .sorted(Promises.worstFirst())
         .map(verdict -> headline(verdict, expected) + ". " + verdict.words())
         .collect(Collectors.joining("\n"));
   }
@@ -121,7 +121,7 @@ final class AllureText {
     abortReason(evidence).ifPresent(reason -> lines.add("harness: " + reason));
     verdicts.stream()
         .filter(expected::isSurprise)
-        .sorted(Severity.worstFirst())
+        .sorted(Promises.worstFirst())
         .forEach(verdict -> lines.add(headline(verdict, expected) + ". " + verdict.words()));
     return String.join("\n", lines);
   }

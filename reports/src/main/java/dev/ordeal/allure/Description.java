@@ -7,7 +7,7 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.Markup;
-import dev.ordeal.pages.Severity;
+import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
@@ -47,7 +47,7 @@ record Description(
     List<Verdict> notHeld =
         verdicts.stream()
             .filter(verdict -> verdict.outcome() != Outcome.PASS)
-            .sorted(Severity.worstFirst())
+            .sorted(Promises.worstFirst())
             .toList();
     notHeld.forEach(verdict -> all.add(sentence(verdict)));
     verdicts.stream()

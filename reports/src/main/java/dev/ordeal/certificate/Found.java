@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.promises.Promises;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -47,7 +48,7 @@ public record Found(Outcome outcome, OptionalDouble value, Optional<Boolean> atL
 
   /** The outcome of {@code verdict}, with the figure that was compared with the bound. */
   public static Found of(Verdict verdict) {
-    Optional<Figure> figure = ComparedFigure.of(verdict);
+    Optional<Figure> figure = Promises.comparedFigure(verdict);
     return new Found(
         verdict.outcome(),
         figure.stream().mapToDouble(Figure::value).findFirst(),

@@ -11,6 +11,7 @@ import dev.ordeal.checks.Check;
 import dev.ordeal.checks.ClientsServedAgain;
 import dev.ordeal.checks.EveryNodeStreamsAgain;
 import dev.ordeal.checks.FalseFailovers;
+import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Integrity;
 import dev.ordeal.checks.LeaderChanges;
 import dev.ordeal.checks.LeaderWhenPossible;
@@ -28,6 +29,7 @@ import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.checks.TimelinesLost;
 import dev.ordeal.checks.TrafficFiltered;
 import dev.ordeal.checks.UnauthorizedClientsRefused;
+import dev.ordeal.checks.Verdict;
 import dev.ordeal.checks.WritesMisrouted;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.checks.WritesRefused;
@@ -40,6 +42,7 @@ import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Values;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -114,7 +117,8 @@ public final class Promises {
           new PromiseType(
               "writes-misrouted",
               "successful writes on a node that was not the leader",
-              new Breach(Topic.MISROUTED, "writes went to a node that was not the leader"),
+              new Breach(Topic.MISROUTED, "writes went to a node that was not the leader")
+                  .damagingData(),
               needs("writes", Capability.WRITE_ROUTE),
               faults(WritesMisrouted::new)),
           new PromiseType(
@@ -124,28 +128,32 @@ public final class Promises {
               needs("reads", Capability.READ_PORT, Capability.ROUTED_READS, Capability.READ_ROUTE),
               faults(ReadsMisrouted::new)),
           new PromiseType(
-              "reads-balanced",
-              "how evenly connections were distributed across the replicas",
-              new Breach(Topic.MISROUTED, "some replicas got far more connections than others"),
-              needs(
-                  "reads",
-                  Capability.READ_PORT,
-                  Capability.BALANCED_READS,
-                  Capability.READ_ROUTE,
-                  Capability.READ_SHARES),
-              one(FRACTION, ReadsBalanced::new)),
+                  "reads-balanced",
+                  "how evenly connections were distributed across the replicas",
+                  new Breach(Topic.MISROUTED, "some replicas got far more connections than others"),
+                  needs(
+                      "reads",
+                      Capability.READ_PORT,
+                      Capability.BALANCED_READS,
+                      Capability.READ_ROUTE,
+                      Capability.READ_SHARES),
+                  one(FRACTION, ReadsBalanced::new))
+              .comparing(),
           new PromiseType(
-              "old-sessions-closed",
-              "time until a former leader had closed the sessions of its clients",
-              new Breach(Topic.LATE, "a former leader kept sessions of its clients open"),
-              needs("long-sessions", Capability.WRITE_ROUTE),
-              one(WITHIN, OldSessionsClosed::new)),
+                  "old-sessions-closed",
+                  "time until a former leader had closed the sessions of its clients",
+                  new Breach(Topic.LATE, "a former leader kept sessions of its clients open"),
+                  needs("long-sessions", Capability.WRITE_ROUTE),
+                  one(WITHIN, OldSessionsClosed::new))
+              .comparing("slowest closing"),
           new PromiseType(
-              "acknowledged-writes-lost",
-              "writes that were acknowledged to a client and are missing afterwards",
-              new Breach(Topic.LOST_WRITE, "writes that were acknowledged to a client are missing"),
-              needs("writes", Capability.STORAGE),
-              count((least, most, _) -> new AcknowledgedWritesLost(least, most))),
+                  "acknowledged-writes-lost",
+                  "writes that were acknowledged to a client and are missing afterwards",
+                  new Breach(
+                      Topic.LOST_WRITE, "writes that were acknowledged to a client are missing"),
+                  needs("writes", Capability.STORAGE),
+                  count((least, most, _) -> new AcknowledgedWritesLost(least, most)))
+              .comparing("writes lost"),
           new PromiseType(
               "timelines-lost",
               "PostgreSQL timelines whose writes are missing from all later ones",
@@ -157,12 +165,15 @@ public final class Promises {
                       (_, most, v) -> new TimelinesLost(most, v.get(LASTING, Duration.ZERO)),
                       LASTING)),
           new PromiseType(
-              "registers-linearizable",
-              "whether all nodes together behaved like one database",
-              new Breach(
-                  Topic.INCONSISTENT_READ, "the nodes together did not behave like one database"),
-              needs("registers", Capability.STORAGE, Capability.WRITE_ROUTE),
-              form(Promises::linearizable, LIMIT, UNACKNOWLEDGED_READS)),
+                  "registers-linearizable",
+                  "whether all nodes together behaved like one database",
+                  new Breach(
+                          Topic.INCONSISTENT_READ,
+                          "the nodes together did not behave like one database")
+                      .damagingData(),
+                  needs("registers", Capability.STORAGE, Capability.WRITE_ROUTE),
+                  form(Promises::linearizable, LIMIT, UNACKNOWLEDGED_READS))
+              .comparing(),
           new PromiseType(
               "replica-reads-never-go-back",
               "reads that were older than an earlier one in the same session",
@@ -194,36 +205,42 @@ public final class Promises {
               needs("", Capability.SERVERS),
               one(WITHIN, EveryNodeStreamsAgain::new)),
           new PromiseType(
-              "reads-distributed",
-              "whether new connections reached the replicas as the algorithm requires",
-              new Breach(Topic.MISROUTED, "the proxy did not follow the balancing algorithm"),
-              needs(
-                  "reads",
-                  Capability.READ_PORT,
-                  Capability.PROXY,
-                  Capability.READ_ROUTE,
-                  Capability.READ_SHARES),
-              one(BY, ReadsDistributed::new)),
+                  "reads-distributed",
+                  "whether new connections reached the replicas as the algorithm requires",
+                  new Breach(Topic.MISROUTED, "the proxy did not follow the balancing algorithm"),
+                  needs(
+                      "reads",
+                      Capability.READ_PORT,
+                      Capability.PROXY,
+                      Capability.READ_ROUTE,
+                      Capability.READ_SHARES),
+                  one(BY, ReadsDistributed::new))
+              .comparing(),
           new PromiseType(
-              "clients-served-again",
-              "time from a fault until each idle client had a working session again",
-              new Breach(Topic.LATE, "idle clients had no working session for too long"),
-              needs("idle-clients", Capability.REAL_PROGRAMS, Capability.WRITE_ROUTE),
-              one(WITHIN, ClientsServedAgain::new)),
+                  "clients-served-again",
+                  "time from a fault until each idle client had a working session again",
+                  new Breach(Topic.LATE, "idle clients had no working session for too long"),
+                  needs("idle-clients", Capability.REAL_PROGRAMS, Capability.WRITE_ROUTE),
+                  one(WITHIN, ClientsServedAgain::new))
+              .comparing("last served again", "longest wait so far"),
           new PromiseType(
-              "unauthorized-clients-refused",
-              "test connections without TLS, without a certificate, and with another cluster's"
-                  + " account",
-              new Breach(Topic.UNPROTECTED, "a member served an unauthorized client"),
-              needs("", Capability.SECURITY),
-              form(_ -> new UnauthorizedClientsRefused())),
+                  "unauthorized-clients-refused",
+                  "test connections without TLS, without a certificate, and with another cluster's"
+                      + " account",
+                  new Breach(Topic.UNPROTECTED, "a member served an unauthorized client"),
+                  needs("", Capability.SECURITY),
+                  form(_ -> new UnauthorizedClientsRefused()))
+              .comparing(),
           new PromiseType(
-              "traffic-filtered",
-              "test connections that the proxy must refuse, and others that it must pass",
-              new Breach(Topic.UNPROTECTED, "the proxy passed or refused the wrong connections"),
-              needs("", Capability.OWN_PROXY),
-              form(
-                  v -> new TrafficFiltered(v.get(CONNECTIONS_PER_CLIENT)), CONNECTIONS_PER_CLIENT)),
+                  "traffic-filtered",
+                  "test connections that the proxy must refuse, and others that it must pass",
+                  new Breach(
+                      Topic.UNPROTECTED, "the proxy passed or refused the wrong connections"),
+                  needs("", Capability.OWN_PROXY),
+                  form(
+                      v -> new TrafficFiltered(v.get(CONNECTIONS_PER_CLIENT)),
+                      CONNECTIONS_PER_CLIENT))
+              .comparing(),
           new PromiseType(
               "proxy-isolated",
               "the privileges and the file system of the running proxy",
@@ -294,6 +311,13 @@ public final class Promises {
               needs("writes and consumer", Capability.STORAGE, Capability.MANAGED_SETTINGS),
               faults(ChangesSkipped::new)));
 
+  private static final List<String> DAMAGING_DATA =
+      ALL.stream()
+          .filter(type -> type.breach().damagesData())
+          .sorted(Comparator.comparing(type -> type.breach().topic()))
+          .map(PromiseType::name)
+          .toList();
+
   private Promises() {}
 
   public static List<String> names() {
@@ -317,6 +341,25 @@ public final class Promises {
     return name.equals("story")
         ? "a step failed or the environment did not recover"
         : named(name).map(type -> type.breach().clause()).orElse("");
+  }
+
+  /**
+   * Orders verdicts of the same outcome: first those on damage to data, by topic and then as
+   * declared here. The others keep their order.
+   */
+  public static Comparator<Verdict> worstFirst() {
+    return Comparator.comparingInt(verdict -> {
+      int rank = DAMAGING_DATA.indexOf(verdict.promise());
+      return rank < 0 ? DAMAGING_DATA.size() : rank;
+    });
+  }
+
+  /** The figure that was compared with the bound; empty if it is unknown, or no single one was. */
+  public static Optional<Figure> comparedFigure(Verdict verdict) {
+    return verdict.figures().stream()
+        .filter(named(verdict.promise()).map(PromiseType::isCompared).orElse(_ -> true))
+        .findFirst()
+        .filter(Figure::hasValue);
   }
 
   private static Check writesOut(Values values) {

@@ -5,7 +5,6 @@ import dev.ordeal.analysis.WalRate;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Certification.Plan;
 import dev.ordeal.certificate.Certification.Result;
-import dev.ordeal.certificate.ComparedFigure;
 import dev.ordeal.certificate.EarlierAttempt;
 import dev.ordeal.certificate.InstrumentError;
 import dev.ordeal.certificate.Tested;
@@ -13,6 +12,7 @@ import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.plan.ExistingPlan;
+import dev.ordeal.promises.Promises;
 import dev.ordeal.trials.TrialSeries;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -133,7 +133,7 @@ public final class CertificationReport {
         .flatMap(trial -> Stream.ofNullable(trial.figures().get(promise.name())))
         .map(figures ->
             new Verdict(promise.name(), promise.bound(), Outcome.PASS, "", List.of(), figures))
-        .flatMap(verdict -> ComparedFigure.of(verdict).stream())
+        .flatMap(verdict -> Promises.comparedFigure(verdict).stream())
         .map(Figure::unit)
         .findFirst()
         .orElse("1");

@@ -6,27 +6,16 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.PromiseType;
 import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.LocatedNode;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The promises of a scenario that stay in force under an objective that does not name them. */
 final class SafetyPromises {
-  private static final Set<PromiseType.Topic> TOPICS =
-      EnumSet.of(
-          PromiseType.Topic.SPLIT_BRAIN,
-          PromiseType.Topic.LOST_WRITE,
-          PromiseType.Topic.INCONSISTENT_READ,
-          PromiseType.Topic.UNPROTECTED);
-
   private SafetyPromises() {}
 
-  /** The other promises of routing are about the balance of reads, or about times. */
   private static boolean isOne(String name) {
-    return name.equals("writes-misrouted")
-        || Promises.named(name).filter(type -> TOPICS.contains(type.breach().topic())).isPresent();
+    return Promises.named(name).filter(PromiseType::isAboutSafety).isPresent();
   }
 
   /**

@@ -5,7 +5,6 @@ import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Judge;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
-import dev.ordeal.pages.Severity;
 import dev.ordeal.promises.Promises;
 import dev.ordeal.world.DurationText;
 import java.util.Comparator;
@@ -46,7 +45,7 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
             .filter(verdict -> outcome != Outcome.PASS && verdict.outcome() == outcome)
             .sorted(
                 Comparator.comparing((Verdict verdict) -> !expected.isSurprise(verdict))
-                    .thenComparing(Severity.worstFirst()))
+                    .thenComparing(Promises.worstFirst()))
             .toList();
     return new Explanation(
         outcome,
