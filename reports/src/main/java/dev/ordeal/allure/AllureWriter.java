@@ -1,8 +1,5 @@
 package dev.ordeal.allure;
 
-import dev.ordeal.certificate.OutageFigures;
-import dev.ordeal.certificate.RunSafety;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
@@ -11,6 +8,9 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.pages.Markup;
+import dev.ordeal.safety.OutageFigures;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.world.AtomicFile;
 import io.qameta.allure.AllureLifecycle;
 import io.qameta.allure.FileSystemResultsWriter;

@@ -1,6 +1,5 @@
 package dev.ordeal.allure;
 
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -8,6 +7,7 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.Markup;
 import dev.ordeal.promises.Promises;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;

@@ -4,6 +4,7 @@ import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
+import dev.ordeal.safety.Found;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -4,6 +4,7 @@ import dev.ordeal.certificate.Certification.InEveryTrial;
 import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.checks.Figure;
+import dev.ordeal.safety.SafetyFinding;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -39,7 +40,7 @@ public final class CertificateText {
             + ": "
             + promises(certification, result::equals),
         result == Result.SHOWN,
-        SafetyFinding.of(certification));
+        TrialSafety.findings(certification));
   }
 
   /** The headline of a certification that has not ended. */
@@ -47,7 +48,7 @@ public final class CertificateText {
     return SafetyFinding.qualified(
         "No result yet: " + promises(certification, _ -> true),
         false,
-        SafetyFinding.of(certification));
+        TrialSafety.findings(certification));
   }
 
   private static String promises(Certification certification, Predicate<Result> wanted) {

@@ -11,6 +11,8 @@ import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.SafetyFinding;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -123,7 +125,7 @@ public record DrillRecord(
           .append(Html.heading(run.scenario + ": " + run.outcome.text()))
           .append("<dl>");
       run.actions.forEach(action -> html.append(Html.definition("done", action)));
-      html.append("</dl>\n").append(SafetyFinding.html(run.measured)).append("<dl>");
+      html.append("</dl>\n").append(Html.safety(run.measured)).append("<dl>");
       html.append(Html.definition("promises", String.join("; ", run.verdicts)));
       html.append(
           "<dt>evidence</dt><dd><a href=\"%s\">%s</a></dd></dl></section>\n"

@@ -70,7 +70,7 @@ final class FirstPage {
   /** What a reader must know together with the result, whatever the objective asked for. */
   private void besideResult() {
     html.append("<dl class=\"safety\">\n");
-    SafetyFinding.of(certification)
+    TrialSafety.findings(certification)
         .forEach(finding ->
             finding(
                 finding.name(),

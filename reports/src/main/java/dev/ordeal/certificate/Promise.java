@@ -2,6 +2,7 @@ package dev.ordeal.certificate;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.Found;
 import java.util.List;
 import java.util.stream.Stream;
 

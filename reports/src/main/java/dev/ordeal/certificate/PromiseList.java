@@ -5,6 +5,7 @@ import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.pages.Html;
 import dev.ordeal.promises.Promises;
+import dev.ordeal.safety.SafetyFinding;
 import java.util.Locale;
 
 /** Lists the promises, each with its result. */
@@ -91,7 +92,8 @@ final class PromiseList {
   String overallBadge() {
     Result result = certification.result();
     boolean isQualified =
-        result == Result.SHOWN && !SafetyFinding.caveats(SafetyFinding.of(certification)).isEmpty();
+        result == Result.SHOWN
+            && !SafetyFinding.caveats(TrialSafety.findings(certification)).isEmpty();
     return isQualified ? badge(result, "qualified") : badge(result);
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.certificate;
 import static dev.ordeal.certificate.Validation.requireFinite;
 
 import dev.ordeal.checks.Figure;
+import dev.ordeal.safety.Found;
 import java.util.Optional;
 import java.util.OptionalDouble;
 

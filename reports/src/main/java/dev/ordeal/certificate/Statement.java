@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.safety.SafetyFinding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +108,7 @@ record Statement(
             resources(certification.tested().files()),
             passed,
             Optional.of(
-                SafetyFinding.of(certification).stream()
+                TrialSafety.findings(certification).stream()
                     .filter(SafetyFinding::isWarning)
                     .map(SafetyFinding::line)
                     .toList()),

@@ -3,6 +3,8 @@ package dev.ordeal.certificate;
 import static dev.ordeal.certificate.Validation.requireFinite;
 
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.Found;
+import dev.ordeal.safety.Safety;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -2,6 +2,12 @@ package dev.ordeal.certificate;
 
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.pages.Html;
+import dev.ordeal.safety.Found;
+import dev.ordeal.safety.ObservedFact;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.Safety;
+import dev.ordeal.safety.SafetyFinding;
+import dev.ordeal.safety.SafetyText;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
@@ -33,7 +39,7 @@ final class TrialTable {
     table.append(Html.element("th", "outcome")).append("</tr></thead>\n<tbody>\n");
     for (int i = 0; i < trials.size(); i++) {
       TrialRecord trial = trials.get(i);
-      row(i + 1, promises, trial, RunSafety.ofTrial(trial, certification), hasOutages, table);
+      row(i + 1, promises, trial, TrialSafety.of(trial, certification), hasOutages, table);
     }
     return table.append("</tbody></table></div>\n").toString();
   }

@@ -1,5 +1,10 @@
 package dev.ordeal.pages;
 
+import static java.util.stream.Collectors.joining;
+
+import dev.ordeal.safety.SafetyFinding;
+import java.util.List;
+
 /** Writes elements of a page; all text in them is escaped. */
 public final class Html {
   private Html() {}
@@ -34,5 +39,18 @@ public final class Html {
   /** A line of a {@code dl}. */
   public static String definition(String name, String text) {
     return element("dt", name) + element("dd", text) + "\n";
+  }
+
+  /** The safety facts as a definition list. */
+  public static String safety(List<SafetyFinding> findings) {
+    return findings.stream()
+        .map(each ->
+            element("dt", each.name())
+                + "<dd>"
+                + (each.isWarning()
+                    ? element("strong", each.outcome().text(), each.text())
+                    : text(each.text()))
+                + "</dd>\n")
+        .collect(joining("", "<dl class=\"safety\">\n", "</dl>\n"));
   }
 }

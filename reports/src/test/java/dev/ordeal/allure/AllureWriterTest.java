@@ -2,7 +2,6 @@ package dev.ordeal.allure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
@@ -13,6 +12,7 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.pages.PowerLoss;
+import dev.ordeal.safety.RunSafety;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,8 @@ import dev.ordeal.certificate.Certification.InEveryTrial;
 import dev.ordeal.certificate.Certification.Objective;
 import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.Found;
+import dev.ordeal.safety.Safety;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -3,6 +3,10 @@ package dev.ordeal.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.Found;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.Safety;
+import dev.ordeal.safety.SafetyFinding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +64,7 @@ class SafetyFindingTest {
 
   /** The objective has a promise on leaders, and none on lost writes. */
   private static List<String> findings(TrialRecord... trials) {
-    return SafetyFinding.of(Certifications.of(1), List.of(trials)).stream()
+    return TrialSafety.findings(Certifications.of(1), List.of(trials)).stream()
         .map(finding -> finding.outcome() + " " + finding.text())
         .toList();
   }

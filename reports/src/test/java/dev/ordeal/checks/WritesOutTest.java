@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.ordeal.analysis.Run;
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
@@ -12,6 +11,7 @@ import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Sensor;
+import dev.ordeal.safety.RunSafety;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -7,10 +7,9 @@ import dev.ordeal.certificate.Certification.Result;
 import dev.ordeal.certificate.Distribution;
 import dev.ordeal.certificate.KeptEvidence;
 import dev.ordeal.certificate.Promise;
-import dev.ordeal.certificate.RunSafety;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.certificate.TrialRecord;
+import dev.ordeal.certificate.TrialSafety;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.engine.Judgement;
@@ -25,6 +24,8 @@ import dev.ordeal.pages.trials.TrialGroup;
 import dev.ordeal.pages.trials.TrialsPage;
 import dev.ordeal.pages.trials.TrialsResult;
 import dev.ordeal.pages.trials.TrialsResult.Finding;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.StoredPage;
 import dev.ordeal.world.AtomicFile;
@@ -104,14 +105,14 @@ public final class CertificationPage {
                     new RunPage.Details(
                         quorum,
                         trial.safety().isPresent()
-                            ? RunSafety.ofTrial(trial, content.plan().promiseNames())
+                            ? TrialSafety.of(trial, content.plan().promiseNames())
                             : RunSafety.of(evidence, List.of()))));
       }
     }
   }
 
   private List<SafetyFinding> safety(TrialRecord trial) {
-    return SafetyFinding.ofTrial(trial, content.plan().promiseNames());
+    return TrialSafety.findings(trial, content.plan().promiseNames());
   }
 
   private Optional<RunFolder> kept(TrialRecord trial) {
@@ -161,14 +162,14 @@ public final class CertificationPage {
                     each.inconclusive())));
     return new TrialsResult(
         hasEnded
-            ? SafetyFinding.colour(outcome(result), SafetyFinding.of(certification))
+            ? SafetyFinding.colour(outcome(result), TrialSafety.findings(certification))
             : Outcome.INCONCLUSIVE,
         hasEnded
             ? CertificateText.headline(certification)
             : CertificateText.headlineWithoutResult(certification),
         findings,
         CertificateText.title(certification),
-        certification.trials().isEmpty() ? List.of() : SafetyFinding.of(certification));
+        certification.trials().isEmpty() ? List.of() : TrialSafety.findings(certification));
   }
 
   /** Shown counts as held, and refuted as broken. */

@@ -1,14 +1,14 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.Found;
 import dev.ordeal.certificate.Independence;
 import dev.ordeal.certificate.Promise;
-import dev.ordeal.certificate.Safety;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.language.DefaultPromises;
+import dev.ordeal.safety.Found;
+import dev.ordeal.safety.Safety;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,6 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Found;
 import dev.ordeal.certificate.KeptEvidence;
-import dev.ordeal.certificate.Safety;
 import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
@@ -12,6 +10,8 @@ import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.safety.Found;
+import dev.ordeal.safety.Safety;
 import dev.ordeal.trials.StoredVerdict;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Safety;
 import dev.ordeal.language.DefaultPromises;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.PromiseType;
 import dev.ordeal.promises.Promises;
+import dev.ordeal.safety.Safety;
 import dev.ordeal.yaml.LocatedNode;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Found;
 import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.Found;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

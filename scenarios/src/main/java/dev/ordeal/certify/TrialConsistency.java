@@ -1,11 +1,11 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Found;
-import dev.ordeal.certificate.Safety;
 import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.Found;
+import dev.ordeal.safety.Safety;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

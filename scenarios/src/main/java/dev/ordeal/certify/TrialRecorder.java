@@ -1,8 +1,6 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Found;
 import dev.ordeal.certificate.KeptEvidence;
-import dev.ordeal.certificate.Safety;
 import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
@@ -13,6 +11,8 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.safety.Found;
+import dev.ordeal.safety.Safety;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.RealWorld;

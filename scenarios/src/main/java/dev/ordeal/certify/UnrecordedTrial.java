@@ -1,12 +1,12 @@
 package dev.ordeal.certify;
 
-import dev.ordeal.certificate.Safety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.safety.Safety;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.Folders;
 import dev.ordeal.trials.StoredVerdict;

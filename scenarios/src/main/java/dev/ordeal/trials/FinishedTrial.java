@@ -1,12 +1,12 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.certificate.OutageFigures;
-import dev.ordeal.certificate.RunSafety;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.safety.OutageFigures;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.SafetyFinding;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

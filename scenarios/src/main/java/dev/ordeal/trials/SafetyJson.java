@@ -2,9 +2,9 @@ package dev.ordeal.trials;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.ordeal.certificate.RunSafety;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.SafetyFinding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.containers.engine.AgentUse;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.safety.RunSafety;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

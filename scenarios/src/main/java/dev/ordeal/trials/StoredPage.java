@@ -1,6 +1,5 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.RunCaveats;
 import dev.ordeal.environment.plan.Replication;
@@ -11,6 +10,7 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
 import dev.ordeal.pages.run.RunPage;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.StoredJson;
+import dev.ordeal.safety.RunSafety;
 import java.nio.file.Path;
 import java.util.List;
 import tools.jackson.databind.MapperFeature;

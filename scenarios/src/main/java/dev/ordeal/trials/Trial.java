@@ -1,6 +1,5 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Check;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.ScenarioEngine;
@@ -16,6 +15,7 @@ import dev.ordeal.evidence.RunWriter;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.language.WorkloadPlan;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.World;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.certificate.ObservedFact;
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.engine.StepsCompleted;
@@ -11,6 +9,8 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.live.existing.Drill;
 import dev.ordeal.promises.Capability;
+import dev.ordeal.safety.ObservedFact;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,12 +3,12 @@ package dev.ordeal.trials;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import dev.ordeal.certificate.OutageFigures;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.safety.OutageFigures;
+import dev.ordeal.safety.SafetyFinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

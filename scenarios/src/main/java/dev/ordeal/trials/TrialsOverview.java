@@ -1,7 +1,5 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.certificate.OutageFigures;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.engine.Judgement;
@@ -10,6 +8,8 @@ import dev.ordeal.pages.PageFrame;
 import dev.ordeal.pages.trials.ShownTrial;
 import dev.ordeal.pages.trials.TrialGroup;
 import dev.ordeal.pages.trials.TrialsPage;
+import dev.ordeal.safety.OutageFigures;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.DurationText;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.ordeal.certify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.certificate.Certification.Result;
-import dev.ordeal.certificate.Found;
 import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.Found;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Certification.Result;
-import dev.ordeal.certificate.Found;
 import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.Found;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.ordeal.certificate.Safety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.safety.Safety;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.FullDisk;
 import dev.ordeal.trials.SimulationDelays;

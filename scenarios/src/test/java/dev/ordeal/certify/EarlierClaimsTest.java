@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.SafetyFact;
-import dev.ordeal.certificate.Found;
-import dev.ordeal.certificate.Safety;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Runs;
@@ -14,6 +12,8 @@ import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Phase;
+import dev.ordeal.safety.Found;
+import dev.ordeal.safety.Safety;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;

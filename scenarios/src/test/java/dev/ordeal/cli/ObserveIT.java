@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.ordeal.analysis.Run;
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.containers.Environments;
 import dev.ordeal.environment.Database;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.trials.Trial;
 import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.RealWorld;

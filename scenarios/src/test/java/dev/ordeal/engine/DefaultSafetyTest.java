@@ -2,12 +2,12 @@ package dev.ordeal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.ObservedFact;
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.safety.ObservedFact;
+import dev.ordeal.safety.RunSafety;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

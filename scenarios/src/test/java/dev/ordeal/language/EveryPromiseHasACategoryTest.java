@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.ordeal.allure.AllureWriter;
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.promises.Promises;
+import dev.ordeal.safety.RunSafety;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

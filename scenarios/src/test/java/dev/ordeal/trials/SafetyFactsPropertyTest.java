@@ -3,14 +3,14 @@ package dev.ordeal.trials;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.ordeal.certificate.ObservedFact.State;
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.ScenarioEngine;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.safety.ObservedFact.State;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.simulation.GroundTruth;
 import dev.ordeal.simulation.SimulatedEnvironment;
 import dev.ordeal.workload.MemoryRecorder;

@@ -1,10 +1,10 @@
 package dev.ordeal.pages.run;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.pages.Html;
 import dev.ordeal.promises.Promises;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.world.DurationText;
 
 /** A judged figure beside its bound, above all that of the worst broken promise. */

@@ -3,9 +3,6 @@ package dev.ordeal.pages.run;
 import dev.ordeal.analysis.Degradation;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.WalRate;
-import dev.ordeal.certificate.OutageFigures;
-import dev.ordeal.certificate.RunSafety;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
@@ -19,6 +16,9 @@ import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
 import dev.ordeal.promises.Promises;
+import dev.ordeal.safety.OutageFigures;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.SafetyFinding;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -124,7 +124,7 @@ public final class RunPage {
     html.append(Html.element("p", "title", run.scenario()));
     html.append("\n<h1>").append(Html.text(headline(why))).append("</h1>\n");
     html.append(Html.element("p", "why", why.why())).append('\n');
-    html.append(SafetyFinding.html(findings));
+    html.append(Html.safety(findings));
     degraded.ifPresent(
         warning -> html.append("<p>" + Html.element("strong", "inconclusive", warning) + "</p>\n"));
     html.append(Html.element("p", "setting", setting(run))).append('\n');

@@ -2,10 +2,10 @@ package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
-import dev.ordeal.certificate.SafetyDetails;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.WritesOut;
+import dev.ordeal.safety.SafetyDetails;
 import dev.ordeal.world.DurationText;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.ordeal.pages.trials;
 
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.SafetyFinding;
 import java.util.List;
 import java.util.Optional;
 

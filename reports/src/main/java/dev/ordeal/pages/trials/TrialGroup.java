@@ -1,7 +1,7 @@
 package dev.ordeal.pages.trials;
 
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.SafetyFinding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

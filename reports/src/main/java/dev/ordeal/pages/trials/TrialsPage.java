@@ -1,10 +1,10 @@
 package dev.ordeal.pages.trials;
 
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
+import dev.ordeal.safety.SafetyFinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,7 +73,7 @@ public final class TrialsPage {
     if (!result.note().isEmpty()) {
       html.append(Html.element("p", "title", result.note()));
     }
-    html.append(SafetyFinding.html(result.safety())).append("</header>\n");
+    html.append(Html.safety(result.safety())).append("</header>\n");
     findings(result.findings());
     html.append(Html.element("p", "explanation", explanation));
     html.append("\n<ul class=\"phases\">");
@@ -161,7 +161,7 @@ public final class TrialsPage {
     if (top > 0 && !group.byValue().isEmpty()) {
       columns(group, top);
     }
-    html.append("</div>\n").append(SafetyFinding.html(group.safety()));
+    html.append("</div>\n").append(Html.safety(group.safety()));
     html.append("<details><summary>every trial</summary>\n");
     group
         .repeat()

@@ -1,8 +1,6 @@
 package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Run;
-import dev.ordeal.certificate.OutageFigures;
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
@@ -16,6 +14,8 @@ import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.Sensor;
+import dev.ordeal.safety.OutageFigures;
+import dev.ordeal.safety.RunSafety;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

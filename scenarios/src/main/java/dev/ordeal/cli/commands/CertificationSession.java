@@ -2,7 +2,7 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.benchmarks.Benchmarks;
 import dev.ordeal.certificate.InstrumentError;
-import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.certificate.TrialSafety;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationRun;
 import dev.ordeal.certify.CertificationState;
@@ -118,8 +118,7 @@ final class CertificationSession {
       result.ifPresent(trial ->
           lines.printEnd(
               trial,
-              SafetyFinding.ofTrial(
-                  state.trials().getLast().trial(), state.plan().promiseNames())));
+              TrialSafety.findings(state.trials().getLast().trial(), state.plan().promiseNames())));
       completed++;
       if (isEnding.get()
           || result.isEmpty()

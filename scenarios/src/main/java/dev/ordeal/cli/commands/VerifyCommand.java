@@ -2,10 +2,10 @@ package dev.ordeal.cli.commands;
 
 import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certificate.SignedDrillRecord;
 import dev.ordeal.certificate.StoredCertificate;
 import dev.ordeal.certificate.TestedSetup;
+import dev.ordeal.certificate.TrialSafety;
 import dev.ordeal.certificate.VerificationKey;
 import dev.ordeal.certify.CertificationPage;
 import dev.ordeal.certify.CertifiedEvidence;
@@ -19,6 +19,7 @@ import dev.ordeal.cli.output.ResultLines;
 import dev.ordeal.cli.results.JudgedRun;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentChoice;
@@ -300,7 +301,7 @@ public final class VerifyCommand extends Subcommand {
                   state,
                   true,
                   SafetyFinding.violations(
-                      SafetyFinding.withNumbers(certification, evidence.trials())))
+                      TrialSafety.withNumbers(certification, evidence.trials())))
               + ".";
       case NOT_SHOWN -> state + ", but a promise was not shown (exit code 3).";
       case REFUTED -> state + ", but a promise was refuted (exit code 1).";

@@ -1,7 +1,7 @@
 package dev.ordeal.cli.output;
 
 import dev.ordeal.certificate.Certification;
-import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.certificate.TrialSafety;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationProgress;
 import dev.ordeal.certify.PlannedPromise;
@@ -119,7 +119,7 @@ public final class CertificationPrinter {
     if (!trials.isEmpty()) {
       new ResultLines(out)
           .print(
-              SafetyFinding.ofTrials(
+              TrialSafety.findings(
                   trials.stream().map(StoredTrial::trial).toList(), plan.promiseNames()));
     }
   }

@@ -3,9 +3,10 @@ package dev.ordeal.cli.output;
 import dev.ordeal.certificate.CertificateText;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.Independence;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.certificate.TrialRecord;
+import dev.ordeal.certificate.TrialSafety;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.terminal.TerminalText;
 import java.io.PrintWriter;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class ResultLines {
       Certification certification,
       List<Certification.Objective> objectives,
       List<TrialRecord> trials) {
-    print(SafetyFinding.of(certification, trials));
+    print(TrialSafety.findings(certification, trials));
     String world = certification.tested().isSimulated() ? " (in simulation)" : "";
     for (Certification.Objective objective : objectives) {
       line(

@@ -1,12 +1,12 @@
 package dev.ordeal.cli.output;
 
-import dev.ordeal.certificate.RunSafety;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentDescription;

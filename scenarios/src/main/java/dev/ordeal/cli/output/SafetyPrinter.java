@@ -1,7 +1,7 @@
 package dev.ordeal.cli.output;
 
 import com.github.freva.asciitable.ColumnData;
-import dev.ordeal.certificate.SafetyFinding;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.terminal.TextTable;
 import dev.ordeal.trials.FinishedTrial;

@@ -1,9 +1,9 @@
 package dev.ordeal.cli.output;
 
-import dev.ordeal.certificate.RunSafety;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.AgentGrowth;

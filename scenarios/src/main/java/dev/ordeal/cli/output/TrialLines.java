@@ -1,11 +1,11 @@
 package dev.ordeal.cli.output;
 
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.terminal.EscapingPrinter;
 import dev.ordeal.terminal.Terminal;
 import dev.ordeal.terminal.TerminalText;

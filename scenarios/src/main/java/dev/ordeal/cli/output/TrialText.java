@@ -1,8 +1,8 @@
 package dev.ordeal.cli.output;
 
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSetSummary;
 import java.io.PrintWriter;

@@ -1,12 +1,12 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.pages.Markup;
+import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.trials.SkippedScenario;
 import java.io.StringWriter;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.KeptRuns;
@@ -13,6 +12,7 @@ import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.trials.KeptEnvironment;
 import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.trials.StoredPage;

@@ -1,6 +1,5 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.KeptRuns;
@@ -14,6 +13,7 @@ import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.NotJudged;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.RepeatCommand;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.certificate.ObservedFact;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
+import dev.ordeal.safety.ObservedFact;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

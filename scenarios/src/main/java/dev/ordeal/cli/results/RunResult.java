@@ -1,12 +1,12 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.trials.AgentDescription;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.RepeatCommand;

@@ -2,11 +2,11 @@ package dev.ordeal.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.trials.SoakRound;
 import java.io.PrintWriter;

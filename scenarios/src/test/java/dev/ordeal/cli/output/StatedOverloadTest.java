@@ -3,14 +3,14 @@ package dev.ordeal.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.analysis.Overload;
-import dev.ordeal.certificate.Found;
-import dev.ordeal.certificate.RunSafety;
-import dev.ordeal.certificate.Safety;
-import dev.ordeal.certificate.SafetyDetails;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.safety.Found;
+import dev.ordeal.safety.RunSafety;
+import dev.ordeal.safety.Safety;
+import dev.ordeal.safety.SafetyDetails;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.SoakRound;
 import dev.ordeal.trials.TrialSet;

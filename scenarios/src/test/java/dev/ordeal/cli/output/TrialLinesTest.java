@@ -2,8 +2,6 @@ package dev.ordeal.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.OutageFigures;
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
@@ -13,6 +11,8 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.safety.OutageFigures;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.terminal.EscapingPrinter;
 import dev.ordeal.terminal.Terminal;
 import dev.ordeal.trials.FinishedTrial;

@@ -2,13 +2,13 @@ package dev.ordeal.cli.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.certificate.OutageFigures;
-import dev.ordeal.certificate.SafetyFinding;
 import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.promises.Promises;
+import dev.ordeal.safety.OutageFigures;
+import dev.ordeal.safety.SafetyFinding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

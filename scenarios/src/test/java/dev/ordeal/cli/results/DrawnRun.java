@@ -1,6 +1,5 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.CommitResult;
@@ -11,6 +10,7 @@ import dev.ordeal.evidence.Range;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
+import dev.ordeal.safety.RunSafety;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;

@@ -1,11 +1,11 @@
 package dev.ordeal.cli.results;
 
-import dev.ordeal.certificate.RunSafety;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
+import dev.ordeal.safety.RunSafety;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,14 @@
-package dev.ordeal.certificate;
+package dev.ordeal.safety;
 
 import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.SafetyFact;
-import dev.ordeal.certificate.ObservedFact.State;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.safety.ObservedFact.State;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
@@ -27,8 +28,6 @@ public record RunSafety(
     Safety measured,
     List<String> forbidding,
     boolean hasObjective) {
-
-  private static final Found HELD_WITHOUT_HARM = new Found(Outcome.PASS, OptionalDouble.of(0));
 
   /** For a trial that could not run. */
   public static final RunSafety UNKNOWN = of(Safety.UNKNOWN, false, List.of(), false);
@@ -53,40 +52,11 @@ public record RunSafety(
     return of(safety, storyHeld, promised, true);
   }
 
-  /** The facts of a trial that this release recorded. */
-  public static RunSafety ofTrial(TrialRecord trial, List<String> promised) {
-    // A promise that held without a loss does not cover a loss that the trial had.
-    List<String> forbidding =
-        promised.stream()
-            .filter(name -> !HELD_WITHOUT_HARM.equals(trial.promises().get(name)))
-            .toList();
-    return ofRecord(
-        trial,
-        forbidding,
-        trial.safety().flatMap(Safety::details).isPresent() || trial.storyHeld());
-  }
-
-  /**
-   * Before version 4, a certificate stated no absence of harm for a trial that failed its steps.
-   */
-  static RunSafety ofTrial(TrialRecord trial, Certification certification) {
-    List<String> promised =
-        certification.promises().stream()
-            .filter(promise -> promise.scenario().equals(trial.scenario()))
-            .map(Promise::name)
-            .toList();
-    return certification.hasCertainty()
-        ? ofTrial(trial, promised)
-        : ofRecord(trial, promised, trial.storyHeld());
-  }
-
-  /** Trials of older releases have a verdict only if their objective asked for it. */
-  private static RunSafety ofRecord(TrialRecord trial, List<String> promised, boolean storyHeld) {
-    if (trial.safety().isPresent()) {
-      return ofTrial(trial.safety().get(), storyHeld, promised);
-    }
-    Found lost = trial.promises().get(Safety.LOST_WRITES);
-    Found leaders = trial.promises().get(Safety.LEADERS);
+  /** The same for a trial that has only the verdicts that its objective asked for. */
+  public static RunSafety ofVerdicts(
+      Map<String, Found> verdicts, boolean storyHeld, List<String> promised) {
+    Found lost = verdicts.get(Safety.LOST_WRITES);
+    Found leaders = verdicts.get(Safety.LEADERS);
     return new RunSafety(
         ObservedFact.NOT_RECORDED,
         lost == null

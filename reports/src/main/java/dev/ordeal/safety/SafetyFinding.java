@@ -1,9 +1,8 @@
-package dev.ordeal.certificate;
+package dev.ordeal.safety;
 
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.checks.Outcome;
-import dev.ordeal.pages.Html;
 import java.util.List;
 
 /**
@@ -26,51 +25,7 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
   /** The names of the safety facts, in the order in which they are shown. */
   public static final List<String> FACTS = List.of(OUTAGE, LOST_WRITES, SPLIT_BRAIN);
 
-  public static List<SafetyFinding> of(Certification certification) {
-    return of(certification, certification.trials());
-  }
-
-  /**
-   * The facts, then the conditions.
-   *
-   * @param trials those of {@code certification}, which may have been evaluated since
-   */
-  public static List<SafetyFinding> of(Certification certification, List<TrialRecord> trials) {
-    return certification.hasCertainty()
-        ? withNumbers(certification, trials)
-        : SafetyText.ofRunsBeforeCertainty(runs(certification, trials));
-  }
-
-  /**
-   * The same with the number of lost writes in a headline, which signed pages lack before version
-   * 4.
-   */
-  public static List<SafetyFinding> withNumbers(
-      Certification certification, List<TrialRecord> trials) {
-    List<RunSafety> runs = runs(certification, trials);
-    return SafetyText.counted(SafetyText.ofRuns(runs), runs);
-  }
-
-  private static List<RunSafety> runs(Certification certification, List<TrialRecord> trials) {
-    return trials.stream().map(trial -> RunSafety.ofTrial(trial, certification)).toList();
-  }
-
-  /**
-   * The same for any trials, such as those of a shard.
-   *
-   * @param promised the names of the objective's promises
-   */
-  public static List<SafetyFinding> ofTrials(List<TrialRecord> trials, List<String> promised) {
-    return SafetyText.ofRuns(
-        trials.stream().map(trial -> RunSafety.ofTrial(trial, promised)).toList());
-  }
-
-  /** The same for one trial; empty if it has recorded none. */
-  public static List<SafetyFinding> ofTrial(TrialRecord trial, List<String> promised) {
-    return trial.safety().isPresent() ? RunSafety.ofTrial(trial, promised).findings() : List.of();
-  }
-
-  /** The same for runs outside a certification. */
+  /** The facts, then the conditions. */
   public static List<SafetyFinding> ofRuns(List<RunSafety> runs) {
     return switch (runs.size()) {
       case 0 -> List.of();
@@ -130,18 +85,5 @@ public record SafetyFinding(String name, Outcome outcome, String text, String br
   /** {@code lost writes: none}. */
   public String line() {
     return name + ": " + text;
-  }
-
-  /** A definition list for the pages of runs. */
-  public static String html(List<SafetyFinding> findings) {
-    return findings.stream()
-        .map(each ->
-            Html.element("dt", each.name)
-                + "<dd>"
-                + (each.isWarning()
-                    ? Html.element("strong", each.outcome.text(), each.text)
-                    : Html.text(each.text))
-                + "</dd>\n")
-        .collect(joining("", "<dl class=\"safety\">\n", "</dl>\n"));
   }
 }

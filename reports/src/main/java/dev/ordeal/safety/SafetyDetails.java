@@ -1,4 +1,4 @@
-package dev.ordeal.certificate;
+package dev.ordeal.safety;
 
 import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.Outage;

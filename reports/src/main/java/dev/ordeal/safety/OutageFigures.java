@@ -1,4 +1,4 @@
-package dev.ordeal.certificate;
+package dev.ordeal.safety;
 
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Verdict;

@@ -1,6 +1,4 @@
-package dev.ordeal.certificate;
-
-import static dev.ordeal.certificate.Validation.requireFinite;
+package dev.ordeal.safety;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.ordeal.checks.Figure;
@@ -20,7 +18,9 @@ public record Found(Outcome outcome, OptionalDouble value, Optional<Boolean> atL
   static final Found UNKNOWN = new Found(Outcome.INCONCLUSIVE, OptionalDouble.empty());
 
   public Found {
-    requireFinite(value.orElse(0));
+    if (!Double.isFinite(value.orElse(0))) {
+      throw new IllegalArgumentException("invalid measured value: " + value.getAsDouble());
+    }
   }
 
   /** With an exact value, or none. */
@@ -55,7 +55,7 @@ public record Found(Outcome outcome, OptionalDouble value, Optional<Boolean> atL
         figure.filter(Figure::isLowerBound).map(_ -> true));
   }
 
-  static Figure figure(double value, String unit, Optional<Boolean> isLowerBound) {
+  public static Figure figure(double value, String unit, Optional<Boolean> isLowerBound) {
     var exact = new Figure("", value, unit);
     return isLowerBound.orElse(false) ? exact.asLowerBound() : exact;
   }

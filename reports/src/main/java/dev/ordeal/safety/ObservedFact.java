@@ -1,4 +1,4 @@
-package dev.ordeal.certificate;
+package dev.ordeal.safety;
 
 import dev.ordeal.checks.Outcome;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public record ObservedFact(State state, OptionalDouble value, Optional<String> g
     return outcome() == Outcome.INCONCLUSIVE || gap.isPresent();
   }
 
-  Outcome outcome() {
+  public Outcome outcome() {
     return switch (state) {
       case VIOLATED -> Outcome.FAIL;
       case CLEAR -> Outcome.PASS;
@@ -51,7 +51,7 @@ public record ObservedFact(State state, OptionalDouble value, Optional<String> g
   }
 
   /** The text for its state, without the gap. */
-  String text(String violated, String clear) {
+  public String text(String violated, String clear) {
     return switch (state) {
       case VIOLATED -> violated;
       case CLEAR -> clear;

@@ -1,4 +1,4 @@
-package dev.ordeal.certificate;
+package dev.ordeal.safety;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.analysis.Degradation;

@@ -1,10 +1,10 @@
-package dev.ordeal.certificate;
+package dev.ordeal.safety;
 
 import dev.ordeal.analysis.Overload;
-import dev.ordeal.certificate.ObservedFact.State;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.FigureStatistics;
 import dev.ordeal.checks.Outcome;
+import dev.ordeal.safety.ObservedFact.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * Puts safety facts into words. The texts of {@link #ofRuns} are part of signed pages, so those for
  * released data cannot change.
  */
-final class SafetyText {
+public final class SafetyText {
 
   private static final String LOSS = "acknowledged writes were lost";
   private static final String DAMAGE = "duplicate rows, rows out of order or rows of failed writes";
@@ -66,12 +66,12 @@ final class SafetyText {
     return asRecorded(all, runs);
   }
 
-  static List<SafetyFinding> ofRuns(List<RunSafety> runs) {
+  public static List<SafetyFinding> ofRuns(List<RunSafety> runs) {
     return ofRuns(runs, SafetyText::range);
   }
 
   /** As on pages that were signed before version 4 of the certificate. */
-  static List<SafetyFinding> ofRunsBeforeCertainty(List<RunSafety> runs) {
+  public static List<SafetyFinding> ofRunsBeforeCertainty(List<RunSafety> runs) {
     return ofRuns(runs, SafetyText::rangeOfValues);
   }
 
@@ -211,7 +211,7 @@ final class SafetyText {
   }
 
   /** The time without writes of one run. */
-  static String length(ObservedFact outage) {
+  public static String length(ObservedFact outage) {
     return outage.value().isEmpty()
         ? outage.text("", "")
         : (outage.state() == State.CLEAR ? "" : "at least ") + time(outage.value().getAsDouble());
@@ -238,7 +238,7 @@ final class SafetyText {
   }
 
   /** The findings of {@code runs}, in whose headlines a loss has its number, as on signed pages. */
-  static List<SafetyFinding> counted(List<SafetyFinding> findings, List<RunSafety> runs) {
+  public static List<SafetyFinding> counted(List<SafetyFinding> findings, List<RunSafety> runs) {
     return counted(findings, loss(runs));
   }
 
