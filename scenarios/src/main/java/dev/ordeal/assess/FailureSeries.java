@@ -15,8 +15,8 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.trials.FinishedTrial;
+import dev.ordeal.trials.Reuse;
 import dev.ordeal.trials.Simulation;
-import dev.ordeal.trials.SimulationDelays;
 import dev.ordeal.trials.SkippedScenario;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.IntConsumer;
 
 /** The standard failures on one environment: their scenario files and their runs, in one folder. */
 final class FailureSeries {
@@ -79,14 +80,7 @@ final class FailureSeries {
           new SkippedScenario(
               failure.word(), "it would lose commits of your clients; see --confirm-data-loss"));
     } else {
-      sets.put(
-          failure,
-          new TrialSet(
-              file,
-              scenario.get(),
-              request.simulated() ? Optional.of(SimulationDelays.shipped()) : Optional.empty(),
-              Optional.empty(),
-              Optional.empty()));
+      sets.put(failure, TrialSet.asWritten(file, scenario.get(), request.simulated()));
     }
   }
 
@@ -98,28 +92,22 @@ final class FailureSeries {
   void run(List<FailureResult> results, Assessor.Progress progress, Runnable save) {
     List<StandardFailure> open = new ArrayList<>(sets.keySet());
     results.forEach(result -> open.remove(result.failure()));
-    try (var series = new TrialSeries(folder, request.seed(), false)) {
-      progress.interruptibly(
-          series,
-          () -> {
-            while (!open.isEmpty() && !series.isInterrupted() && !series.isStopped()) {
-              progress.begins(
-                  open.getFirst(),
-                  results.size() + 1,
-                  sets.size(),
-                  open.stream().mapToDouble(scenarios::duration).sum());
-              run(series, open.removeFirst())
-                  .ifPresent(result -> {
-                    keep(result, results);
-                    save.run();
-                    progress.ended(result);
-                  });
-              if (!scenarios.plan().offers(Capability.RUNNING_CLUSTER)) {
-                // The next failure gets a new environment: HAProxy can keep dead sessions.
-                series.close();
-              }
-            }
-          });
+    // HAProxy can keep dead sessions, which would distort the next failure.
+    Reuse reuse =
+        scenarios.plan().offers(Capability.RUNNING_CLUSTER) ? Reuse.CONTAINERS : Reuse.NOTHING;
+    try (var series = new TrialSeries(folder, request.seed(), reuse)) {
+      IntConsumer next =
+          _ -> {
+            double secondsLeft = open.stream().mapToDouble(scenarios::duration).sum();
+            progress.begins(open.getFirst(), results.size() + 1, sets.size(), secondsLeft);
+            run(series, open.removeFirst())
+                .ifPresent(result -> {
+                  keep(result, results);
+                  save.run();
+                  progress.ended(result);
+                });
+          };
+      progress.interruptibly(series, () -> series.repeat(open.size(), next));
     }
   }
 
@@ -141,7 +129,7 @@ final class FailureSeries {
     while (Files.exists(folder.resolve(set.folder(seed)))) {
       seed++;
     }
-    FinishedTrial trial = series.run(set, seed, List.of());
+    FinishedTrial trial = series.attempt(set, seed, List.of());
     if (series.isInterrupted()) {
       return Optional.empty();
     }

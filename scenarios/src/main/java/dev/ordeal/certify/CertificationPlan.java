@@ -59,7 +59,7 @@ public record CertificationPlan(
    * The plan of a certification that begins now.
    *
    * @param sets the scenarios of {@code objective} with their agent, in the same order
-   * @param isSameCluster as in {@link dev.ordeal.trials.TrialSeries}
+   * @param isSameCluster see {@link dev.ordeal.trials.Reuse#CLUSTER}
    */
   public static CertificationPlan of(
       Objective objective,

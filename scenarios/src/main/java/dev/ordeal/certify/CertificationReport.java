@@ -13,7 +13,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.promises.Promises;
-import dev.ordeal.trials.TrialSeries;
+import dev.ordeal.trials.Reuse;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -168,7 +168,7 @@ public final class CertificationReport {
     if (plan.hasSameCluster()) {
       sentences.add(
           "A newly created cluster: up to %d trials reused the same cluster, each starting when it was steady again."
-              .formatted(TrialSeries.TRIALS_ON_ONE_CLUSTER));
+              .formatted(Reuse.TRIALS_ON_ONE_CLUSTER));
     }
     sentences.add("Faults other than those of " + String.join(", ", plan.scenarios()) + ".");
     var rates =

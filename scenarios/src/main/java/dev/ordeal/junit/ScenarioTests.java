@@ -19,15 +19,15 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioFiles;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.trials.AgentChoice;
-import dev.ordeal.trials.EnvironmentPool;
 import dev.ordeal.trials.ProjectSurvey;
+import dev.ordeal.trials.Reuse;
 import dev.ordeal.trials.ShellCommand;
-import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.StartNotes;
 import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.trials.Trial;
+import dev.ordeal.trials.TrialSeries;
+import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.RealWorld;
-import dev.ordeal.world.World;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problem;
@@ -72,8 +72,7 @@ import org.junit.jupiter.api.DynamicTest;
 public final class ScenarioTests implements AutoCloseable {
   private final Path runs;
   private final long seed;
-  private final World world;
-  private final EnvironmentPool pool;
+  private final TrialSeries series;
   private final Consumer<Trial.Result> afterwards;
   private final Optional<String> environment;
   private final Optional<String> agent;
@@ -103,8 +102,7 @@ public final class ScenarioTests implements AutoCloseable {
     this.runs = runs;
     this.seed = seed;
     this.afterwards = afterwards;
-    world = RealWorld.of(seed);
-    pool = new EnvironmentPool(world);
+    series = new TrialSeries(runs, seed, Reuse.CONTAINERS);
     environment = Optional.empty();
     agent = Optional.empty();
     store = Optional.empty();
@@ -125,8 +123,7 @@ public final class ScenarioTests implements AutoCloseable {
     runs = others.runs;
     seed = others.seed;
     afterwards = others.afterwards;
-    world = others.world;
-    pool = others.pool;
+    series = others.series;
     besideEngine = others.besideEngine;
     notes = others.notes;
     this.environment = environment;
@@ -312,7 +309,7 @@ public final class ScenarioTests implements AutoCloseable {
       return Optional.empty();
     }
     ImageSetup.ifNeeded();
-    try (var survey = new ProjectSurvey(file, text, draft, world)) {
+    try (var survey = new ProjectSurvey(file, text, draft, RealWorld.of(seed))) {
       Adoption observed = survey.observe();
       observed.summary().forEach(line -> System.err.println("ordeal: " + line));
       return Optional.of(observed.text());
@@ -360,22 +357,17 @@ public final class ScenarioTests implements AutoCloseable {
   }
 
   private Trial.Result run(Scenario scenario, Path file, Path folder) {
+    var set = TrialSet.asWritten(file, scenario, inSimulation);
     if (inSimulation) {
-      return Simulation.run(scenario, file, seed, folder, List.of());
+      return series.run(set, seed, folder, List.of());
     }
     CarrierThreads.raiseForContainers();
-    EnvironmentPool.Lease lease = pool.lease(scenario.plan());
-    try {
-      return new Trial(scenario, file, seed, world, lease.environment(), folder, List.of(notes))
-          .run(
-              application.isPresent()
-                  ? new SuppliedApplication(lease.preparation(), application.get())
-                  : lease.preparation());
-    } catch (RuntimeException failure) {
-      // The state of the environment is unknown after a failure.
-      pool.close();
-      throw failure;
-    }
+    return series.run(
+        set,
+        seed,
+        folder,
+        List.of(notes),
+        plain -> application.isEmpty() ? plain : new SuppliedApplication(plain, application.get()));
   }
 
   private static String describe(Verdict verdict, Judgement judgement) {
@@ -400,7 +392,7 @@ public final class ScenarioTests implements AutoCloseable {
   @Override
   public void close() {
     try (var _ = reportWaits()) {
-      pool.close();
+      series.close();
     }
   }
 }

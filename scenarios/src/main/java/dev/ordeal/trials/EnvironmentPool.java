@@ -1,58 +1,85 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.containers.Environments;
+import dev.ordeal.checks.Outcome;
 import dev.ordeal.engine.ScenarioEngine;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Environment;
+import dev.ordeal.language.Scenario;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.World;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the last environment for reuse: a trial with the same plan recycles it, one with another
- * plan closes it and starts a new one. For one trial at a time.
+ * Provides the environment of each trial in a series: a new one, or as much of the last one as the
+ * {@link Reuse} allows. For one trial at a time.
  */
-public final class EnvironmentPool implements AutoCloseable {
+final class EnvironmentPool implements AutoCloseable {
   private final World world;
+  private final Reuse reuse;
+  private final Function<EnvironmentPlan, Environment> create;
   private @Nullable Environment kept;
 
-  /** The preparation of the kept environment for a trial on the same cluster, if started. */
+  /** The trials on the cluster of the kept environment. */
+  private int trialsOnCluster;
+
+  /** The preparation for a further trial on that cluster; null if it is not to be used again. */
   private @Nullable EarlyPreparation early;
 
-  public EnvironmentPool(World world) {
+  private boolean hasPassed;
+
+  EnvironmentPool(World world, Reuse reuse, Function<EnvironmentPlan, Environment> create) {
+    this.create = create;
     this.world = world;
+    this.reuse = reuse;
   }
 
-  /** An environment for {@code plan} and its preparation for a trial. */
-  public synchronized Lease lease(EnvironmentPlan plan) {
-    abandonPreparation();
+  /** An environment for {@code scenario} and its preparation for a trial. */
+  synchronized Lease lease(Scenario scenario) {
     Environment last = kept;
-    if (last != null && last.plan().equals(plan) && last.isReusable()) {
+    if (last != null && reuse == Reuse.EVERYTHING) {
+      return new Lease(last, Environment::prepareNextTrial);
+    }
+    EnvironmentPlan plan = scenario.plan();
+    EarlyPreparation begun = early;
+    if (last != null && last.plan().equals(plan) && begun != null && hasPassed) {
+      early = null;
+      trialsOnCluster++;
+      return new Lease(last, new SameCluster(begun));
+    }
+    abandonPreparation();
+    trialsOnCluster = 1;
+    if (last != null && reuse != Reuse.NOTHING && last.plan().equals(plan) && last.isReusable()) {
       return new Lease(last, Environment::recycle);
     }
     close();
-    Environment environment = Environments.of(plan, world);
+    // A later scenario may skew a clock, which must be prepared at the start. Those with background
+    // work have no such fault, and it would slow their servers down.
+    boolean maySkew = reuse == Reuse.EVERYTHING && scenario.workload().background().isEmpty();
+    Environment environment = create.apply(maySkew ? plan.withSkewableClocks() : plan);
     kept = environment;
     return new Lease(environment, Environment::start);
   }
 
-  /** The same, but a kept environment keeps the cluster of the last trial. */
-  synchronized Lease leaseSameCluster(EnvironmentPlan plan) {
+  /** Prepares the cluster for a further trial while this one is judged, if it may be used again. */
+  synchronized void recorded(Scenario scenario) {
     Environment last = kept;
-    if (last == null || !last.plan().equals(plan)) {
-      return lease(plan);
-    }
-    EarlyPreparation begun =
-        early == null ? new EarlyPreparation(world, () -> prepareNextTrial(last)) : early;
-    early = null;
-    return new Lease(last, new SameCluster(begun));
-  }
-
-  /** Begins to prepare the kept environment for a further trial on the same cluster. */
-  synchronized void prepareSameCluster() {
-    Environment last = kept;
-    if (last != null) {
+    if (last != null
+        && reuse == Reuse.CLUSTER
+        && trialsOnCluster < Reuse.TRIALS_ON_ONE_CLUSTER
+        && !scenario.changesSettings()
+        && !scenario.plan().offers(Capability.RUNNING_CLUSTER)) {
       early = new EarlyPreparation(world, () -> prepareNextTrial(last));
     }
+  }
+
+  synchronized void judged(Outcome outcome) {
+    hasPassed = outcome == Outcome.PASS;
+  }
+
+  synchronized Optional<Environment> kept() {
+    return Optional.ofNullable(kept);
   }
 
   /**
@@ -98,5 +125,5 @@ public final class EnvironmentPool implements AutoCloseable {
   }
 
   /** An environment and its preparation. */
-  public record Lease(Environment environment, ScenarioEngine.Preparation preparation) {}
+  record Lease(Environment environment, ScenarioEngine.Preparation preparation) {}
 }

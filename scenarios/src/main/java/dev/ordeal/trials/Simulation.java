@@ -48,27 +48,15 @@ public final class Simulation {
   }
 
   /**
-   * Runs the scenario and writes a run folder, like a trial in containers.
+   * Runs the scenario with the delays of {@code set}, and returns the trial to be judged. That
+   * happens outside the simulated world, where a long computation would count as a blocked task.
    *
    * @throws IllegalArgumentException if a node has another agent than the reference agent, or is to
    *     get one, since only that one is simulated
    */
-  public static Trial.Result run(
-      Scenario scenario, Path file, long seed, Path folder, List<Consumer<Event>> listeners) {
-    return record(scenario, file, seed, folder, listeners, DelaysFile.shipped()).judge();
-  }
-
-  /**
-   * Runs the scenario with the given delays, and returns the trial to be judged. That happens
-   * outside the simulated world, where a long computation would count as a blocked task.
-   */
-  static Trial record(
-      Scenario scenario,
-      Path file,
-      long seed,
-      Path folder,
-      List<Consumer<Event>> listeners,
-      DelaysFile delays) {
+  static Trial record(TrialSet set, long seed, Path folder, List<Consumer<Event>> listeners) {
+    Scenario scenario = set.scenario();
+    DelaysFile delays = set.delays().orElseThrow().delays();
     var problems = new Problems();
     if (!takes(scenario, problems)) {
       throw new IllegalArgumentException(problems.inOrder().getFirst().toString());
@@ -79,7 +67,8 @@ public final class Simulation {
         world -> {
           try (var environment =
               new SimulatedEnvironment(scenario.plan(), world, Set.of(), delays)) {
-            var trial = new Trial(scenario, file, seed, world, environment, folder, listeners);
+            var trial =
+                new Trial(scenario, set.file(), seed, world, environment, folder, listeners);
             trial.record(Environment::start);
             return trial;
           }

@@ -2,11 +2,13 @@ package dev.ordeal.trials;
 
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.containers.Environments;
+import dev.ordeal.engine.ScenarioEngine;
 import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
-import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.language.Scenario;
 import dev.ordeal.live.existing.Drill;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.safety.ObservedFact;
@@ -16,132 +18,136 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs trials one after the other. Consecutive trials with the same plan share an environment,
- * whose cluster is recreated or reused. Failed trials are not repeated.
+ * Runs trials one after the other, in containers or in simulation. It provides their environments,
+ * passes an interruption on to the current trial, and cleans up after a failure. The caller decides
+ * which trials to run, and what to do with their results.
  */
 public final class TrialSeries implements AutoCloseable {
-  /** Limits how many trials an unnoticed side effect of an earlier one can affect. */
-  public static final int TRIALS_ON_ONE_CLUSTER = 20;
-
   private final Path runs;
+  private final Reuse reuse;
   private final boolean writesPages;
   private final EnvironmentPool pool;
-  private final CurrentTrial currentTrial = new CurrentTrial();
-  private final boolean isSameCluster;
-
-  /** The trials on the current cluster; 0 if the next one needs a new cluster. */
-  private int trialsOnCluster;
-
   private Optional<Drill> drill = Optional.empty();
+  private @Nullable Trial current;
+  private volatile boolean isInterrupted;
+  private volatile boolean isEndRequested;
 
   /**
    * @param runs the parent of the run folders
-   * @param isSameCluster whether up to twenty trials share one cluster, unless one of them breaks a
-   *     promise, is inconclusive or changes settings; otherwise each gets a new one
    */
-  public TrialSeries(Path runs, long seed, boolean isSameCluster) {
-    this(runs, seed, isSameCluster, true);
+  public TrialSeries(Path runs, long seed, Reuse reuse) {
+    this(runs, seed, reuse, true);
   }
 
-  private TrialSeries(Path runs, long seed, boolean isSameCluster, boolean writesPages) {
+  private TrialSeries(Path runs, long seed, Reuse reuse, boolean writesPages) {
     this.runs = runs;
-    this.isSameCluster = isSameCluster;
+    this.reuse = reuse;
     this.writesPages = writesPages;
-    this.pool = new EnvironmentPool(JavaErrors.ofThisProcess().world(seed));
+    World world = JavaErrors.ofThisProcess().world(seed);
+    this.pool = new EnvironmentPool(world, reuse, plan -> Environments.of(plan, world));
   }
 
   /** The same without the pages of the runs, for runs of which most are not kept. */
-  public static TrialSeries withoutPages(Path runs, long seed, boolean isSameCluster) {
-    return new TrialSeries(runs, seed, isSameCluster, false);
-  }
-
-  private Trial.Result judge(Trial trial) {
-    return writesPages ? trial.judge() : trial.judgeWithoutPage();
+  public static TrialSeries withoutPages(Path runs, long seed, Reuse reuse) {
+    return new TrialSeries(runs, seed, reuse, false);
   }
 
   /**
-   * Runs the trial of {@code set} with {@code seed}.
+   * Calls {@code trial} with 0, 1 and so on, {@code count} times or until the series is ended,
+   * interrupted or stopped.
+   */
+  public void repeat(int count, IntConsumer trial) {
+    for (int i = 0; i < count && !isEndRequested && !isStopped(); i++) {
+      trial.accept(i);
+      if (reuse == Reuse.NOTHING) {
+        pool.close();
+      }
+    }
+  }
+
+  /**
+   * Runs the trial of {@code set} with {@code seed} in a new folder. If it cannot be run but the
+   * next one might, the result says so.
    *
    * @throws EnvironmentFailed when no container can be reached from here, or a user's project
    *     cannot be judged
    * @throws FullDisk when the evidence could not be written for lack of space
    */
-  public FinishedTrial run(TrialSet set, long seed, List<Consumer<Event>> listeners) {
+  public FinishedTrial attempt(TrialSet set, long seed, List<Consumer<Event>> listeners) {
     Path folder = FolderName.unused(runs.resolve(set.folder(seed)));
-    drill = Drill.of(set.scenario().plan());
     if (set.delays().isEmpty() && !set.scenario().plan().offers(Capability.RUNNING_CLUSTER)) {
-      // Not counted as a failed trial: the next ones could not run either.
       Environments.requireReach();
     }
     try {
-      Trial.Result result =
-          set.delays().isPresent()
-              ? judge(
-                  Simulation.record(
-                      set.scenario(),
-                      set.file(),
-                      seed,
-                      folder,
-                      listeners,
-                      set.delays().get().delays()))
-              : runInContainers(set, seed, folder, listeners);
+      Trial.Result result = run(set, seed, folder, listeners);
       return new FinishedTrial(
           set, seed, folder, Optional.of(result.judgement()), "", result.safety());
-    } catch (UnsupportedProject refusal) {
-      // No other trial of the project could run either.
-      drill.ifPresent(each -> each.stop(String.valueOf(refusal.getMessage())));
-      throw refusal;
+    } catch (UnsupportedProject | FullDisk lasting) {
+      throw lasting;
     } catch (RuntimeException | VirtualMachineError failure) {
-      // The state of the environment is unknown after a failure.
-      drill.ifPresent(each -> each.stop("a run failed"));
-      Optional<FullDisk> full = FullDisk.in(failure, runs);
-      pool.close();
-      if (full.isPresent()) {
-        throw full.get();
-      }
       return new FinishedTrial(set, seed, folder, Optional.empty(), FailureText.of(failure));
-    } finally {
-      currentTrial.ended();
     }
-  }
-
-  private Trial.Result runInContainers(
-      TrialSet set, long seed, Path folder, List<Consumer<Event>> listeners) {
-    EnvironmentPlan plan = set.scenario().plan();
-    EnvironmentPool.Lease lease =
-        trialsOnCluster > 0 ? pool.leaseSameCluster(plan) : pool.lease(plan);
-    int count = 1 + (lease.preparation().isClusterWarm() ? trialsOnCluster : 0);
-    trialsOnCluster = 0;
-    World world = JavaErrors.ofThisProcess().world(seed);
-    var trial =
-        new Trial(set.scenario(), set.file(), seed, world, lease.environment(), folder, listeners);
-    currentTrial.started(trial);
-    trial.record(lease.preparation());
-    boolean keepsCluster =
-        isSameCluster
-            && drill.isEmpty()
-            && count < TRIALS_ON_ONE_CLUSTER
-            && !set.scenario().changesSettings();
-    if (keepsCluster) {
-      pool.prepareSameCluster();
-    }
-    Trial.Result result = judge(trial);
-    drill.ifPresent(each -> reasonToStop(result).ifPresent(each::stop));
-    if (keepsCluster && result.judgement().outcome() == Outcome.PASS) {
-      trialsOnCluster = count;
-    }
-    return result;
   }
 
   /**
-   * Interrupts the current trial; the caller must not start another one. May be called from any
-   * thread.
+   * Runs and judges the trial of {@code set} with {@code seed}, and throws if that is impossible.
+   *
+   * @param folder must not hold a run yet
+   * @throws FullDisk when the evidence could not be written for lack of space
    */
-  public void interrupt() {
-    currentTrial.interrupt();
+  public Trial.Result run(TrialSet set, long seed, Path folder, List<Consumer<Event>> listeners) {
+    return run(set, seed, folder, listeners, UnaryOperator.identity());
+  }
+
+  /** The same, and {@code extension} adds to the preparation of a real environment. */
+  public Trial.Result run(
+      TrialSet set,
+      long seed,
+      Path folder,
+      List<Consumer<Event>> listeners,
+      UnaryOperator<ScenarioEngine.Preparation> extension) {
+    drill = Drill.of(set.scenario().plan());
+    try {
+      if (set.delays().isPresent()) {
+        return judge(Simulation.record(set, seed, folder, listeners));
+      }
+      Scenario scenario = set.scenario();
+      EnvironmentPool.Lease lease = pool.lease(scenario);
+      World world = JavaErrors.ofThisProcess().world(seed);
+      var trial =
+          new Trial(scenario, set.file(), seed, world, lease.environment(), folder, listeners);
+      setCurrent(trial);
+      trial.record(extension.apply(lease.preparation()));
+      pool.recorded(scenario);
+      Trial.Result result = judge(trial);
+      pool.judged(result.judgement().outcome());
+      drill.ifPresent(each -> reasonToStop(result).ifPresent(each::stop));
+      return result;
+    } catch (RuntimeException | VirtualMachineError failure) {
+      String reason = failure instanceof UnsupportedProject ? failure.getMessage() : "a run failed";
+      drill.ifPresent(each -> each.stop(String.valueOf(reason)));
+      Optional<FullDisk> full =
+          failure instanceof UnsupportedProject ? Optional.empty() : FullDisk.in(failure, runs);
+      // The state of a real environment is unknown after a failure.
+      try (var _ = set.delays().isEmpty() ? pool : null) {
+        if (full.isPresent()) {
+          throw full.get();
+        }
+        throw failure;
+      }
+    } finally {
+      setCurrent(null);
+    }
+  }
+
+  private Trial.Result judge(Trial trial) {
+    return writesPages ? trial.judge() : trial.judgeWithoutPage();
   }
 
   /** A loss is permitted only by a promise that it has kept. */
@@ -166,15 +172,47 @@ public final class TrialSeries implements AutoCloseable {
                 && !held.test("acknowledged-writes-lost"));
   }
 
+  /** The environment of the last trial, while it is up. */
+  public Optional<Environment> environment() {
+    return pool.kept();
+  }
+
+  private synchronized void setCurrent(@Nullable Trial trial) {
+    current = trial;
+    if (isInterrupted) {
+      interrupt();
+    }
+  }
+
+  /** Lets the current trial finish, and starts no other. May be called from any thread. */
+  public void requestEnd() {
+    isEndRequested = true;
+  }
+
+  /** Aborts the current trial, and starts no other. May be called from any thread. */
+  public synchronized void interrupt() {
+    requestEnd();
+    isInterrupted = true;
+    if (current != null) {
+      current.interrupt("interrupted");
+    }
+  }
+
+  /** Whether {@link #requestEnd} or {@link #interrupt} was called. */
+  public boolean isEndRequested() {
+    return isEndRequested;
+  }
+
+  public boolean isInterrupted() {
+    return isInterrupted;
+  }
+
   /** Whether a drill must not go on. */
   public boolean isStopped() {
     return drill.flatMap(Drill::stopReason).isPresent();
   }
 
-  public boolean isInterrupted() {
-    return currentTrial.isInterrupted();
-  }
-
+  /** Removes the environment. */
   @Override
   public void close() {
     pool.close();

@@ -36,6 +36,13 @@ public record TrialSet(
         file, scenario.with(scenario.plan(), offset), delays, Optional.empty(), Optional.empty());
   }
 
+  /** The scenario with the offset of its file, in containers or with the shipped delays. */
+  public static TrialSet asWritten(Path file, Scenario scenario, boolean simulated) {
+    Optional<SimulationDelays> delays =
+        simulated ? Optional.of(SimulationDelays.shipped()) : Optional.empty();
+    return new TrialSet(file, scenario, delays, Optional.empty(), Optional.empty());
+  }
+
   /** The same set, whose scenario was read on this environment and store. */
   public TrialSet on(Optional<String> chosenEnvironment, Optional<String> chosenStore) {
     return new TrialSet(file, scenario, delays, chosenEnvironment, chosenStore);

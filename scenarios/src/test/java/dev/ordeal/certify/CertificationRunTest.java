@@ -13,6 +13,7 @@ import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.safety.Safety;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.FullDisk;
+import dev.ordeal.trials.Reuse;
 import dev.ordeal.trials.SimulationDelays;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
@@ -81,8 +82,8 @@ class CertificationRunTest {
   }
 
   private FinishedTrial simulate(TrialSet each, long seed) {
-    try (var series = TrialSeries.withoutPages(state.evidence(), seed, false)) {
-      return series.run(each, seed, List.of());
+    try (var series = TrialSeries.withoutPages(state.evidence(), seed, Reuse.CONTAINERS)) {
+      return series.attempt(each, seed, List.of());
     }
   }
 

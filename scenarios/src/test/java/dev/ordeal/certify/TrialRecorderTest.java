@@ -6,7 +6,8 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
-import dev.ordeal.trials.Simulation;
+import dev.ordeal.trials.Reuse;
+import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
@@ -30,7 +31,13 @@ final class TrialRecorderTest {
     // Trials draw the offset from a longer time than single runs.
     TrialSet set = TrialSet.of(FILE, written, Optional.empty());
     List<Event> events = new ArrayList<>();
-    Simulation.run(set.scenario(), FILE, 7, runs.resolve("run"), List.of(events::add));
+    try (var series = new TrialSeries(runs, 7, Reuse.NOTHING)) {
+      series.run(
+          TrialSet.asWritten(FILE, set.scenario(), true),
+          7,
+          runs.resolve("run"),
+          List.of(events::add));
+    }
     long warmedUp =
         events.stream()
             .filter(

@@ -46,10 +46,10 @@ class SameClusterIT {
   void a_cluster_goes_on_until_a_trial_changes_its_settings() throws IOException {
     TrialSet plain = set("plain", "");
     TrialSet changing = set("changing", "- reconfigure: { maximum_lag_on_failover: 1000000 }");
-    try (var series = new TrialSeries(folder, 1, true)) {
-      List<Integer> first = timelines(series.run(plain, 1, List.of()));
-      List<Integer> second = timelines(series.run(changing, 2, List.of()));
-      List<Integer> third = timelines(series.run(plain, 3, List.of()));
+    try (var series = new TrialSeries(folder, 1, Reuse.CLUSTER)) {
+      List<Integer> first = timelines(series.attempt(plain, 1, List.of()));
+      List<Integer> second = timelines(series.attempt(changing, 2, List.of()));
+      List<Integer> third = timelines(series.attempt(plain, 3, List.of()));
       assertThat(second.getFirst()).isEqualTo(first.getLast()).isGreaterThan(first.getFirst());
       assertThat(third).isEqualTo(first);
     }

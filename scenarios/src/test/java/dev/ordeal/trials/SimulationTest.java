@@ -56,7 +56,9 @@ class SimulationTest {
     assertThat(Simulation.takes(scenario, problems)).isFalse();
     assertThat(problems.inOrder()).extracting(Problem::toString).containsExactly(problem);
     Path run = folder.resolve("run");
-    assertThatThrownBy(() -> Simulation.run(scenario, file, 1, run, List.of())).hasMessage(problem);
+    assertThatThrownBy(
+            () -> Simulation.record(TrialSet.asWritten(file, scenario, true), 1, run, List.of()))
+        .hasMessage(problem);
     assertThat(run).doesNotExist();
     try (var tests = new ScenarioTests(folder.resolve("runs"), 1, _ -> {})) {
       assertThatThrownBy(() -> tests.inSimulation().run(file)).hasMessage(problem);

@@ -25,8 +25,7 @@ class TrialTest {
   @Test
   void a_run_starts_at_time_zero_of_its_events_and_has_versions() {
     Scenario scenario = ScenarioReader.read(FILE, new Problems()).orElseThrow();
-    Evidence evidence =
-        Simulation.run(scenario, FILE, 1, folder.resolve("run"), List.of()).evidence();
+    Evidence evidence = simulate(scenario, FILE, folder.resolve("run")).evidence();
     // The origin of virtual time; the start of the environment already takes some of it.
     assertThat(evidence.run().startedAt()).isEqualTo("2026-01-01T00:00:00Z");
     assertThat(evidence.run().versions()).containsKeys("agent", "ordeal");
@@ -38,7 +37,7 @@ class TrialTest {
   void the_verdict_stands_beside_the_hashes_of_what_was_run() throws Exception {
     Scenario scenario = ScenarioReader.read(FILE, new Problems()).orElseThrow();
     Path run = folder.resolve("run");
-    Trial.Result result = Simulation.run(scenario, FILE, 1, run, List.of());
+    Trial.Result result = simulate(scenario, FILE, run);
     JsonNode verdict = JsonMapper.shared().readTree(Files.readString(run.resolve("verdict.json")));
     assertThat(verdict.path("outcome").asString())
         .isEqualTo(result.judgement().outcome().toString());
@@ -70,8 +69,7 @@ class TrialTest {
     Scenario scenario = ScenarioReader.read(file, new Problems()).orElseThrow();
     Path run = folder.resolve("run");
 
-    String words =
-        Simulation.run(scenario, file, 1, run, List.of()).judgement().verdicts().get(1).words();
+    String words = simulate(scenario, file, run).judgement().verdicts().get(1).words();
 
     assertThat(words)
         .containsPattern(
@@ -80,5 +78,9 @@ class TrialTest {
         .isEqualTo(words);
     assertThat(Files.readString(run.resolve("verdict.json"))).contains("Failed part: the agent");
     assertThat(Files.readString(run.resolve("page.html"))).contains("Failed part: the agent");
+  }
+
+  private static Trial.Result simulate(Scenario scenario, Path file, Path run) {
+    return Simulation.record(TrialSet.asWritten(file, scenario, true), 1, run, List.of()).judge();
   }
 }

@@ -11,7 +11,7 @@ import dev.ordeal.cli.output.CertificationPrinter;
 import dev.ordeal.cli.output.TrialLines;
 import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.terminal.SignalHandler;
-import dev.ordeal.trials.FinishedTrial;
+import dev.ordeal.trials.Reuse;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.World;
@@ -22,7 +22,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs the remaining trials of a certification and prints the progress. */
 final class CertificationSession {
@@ -35,6 +34,7 @@ final class CertificationSession {
   private final CertificationPrinter printer;
   private final PrintWriter out;
   private final List<TrialOrder.NextTrial> needed;
+  private int completed;
 
   /**
    * @param sets the scenarios of the plan
@@ -72,23 +72,37 @@ final class CertificationSession {
     if (state.plan().world().equals("containers")) {
       measureInstrument();
     }
-    var isEnding = new AtomicBoolean();
+    var series =
+        TrialSeries.withoutPages(
+            state.evidence(), state.plan().firstSeed(), Reuse.of(state.plan().hasSameCluster()));
     Runnable requestEnd =
         () -> {
-          isEnding.set(true);
+          series.requestEnd();
           System.err.println(
               "ordeal: waiting for the current trial to finish, because its result counts");
         };
-    var series =
-        TrialSeries.withoutPages(
-            state.evidence(), state.plan().firstSeed(), state.plan().hasSameCluster());
     try (var _ =
             SignalHandler.install(
                 state.plan().world().equals(ExistingPlan.WORLD) ? () -> cutOff(series) : requestEnd,
                 () -> abandon(series));
         series) {
-      return runTrials(series, isEnding);
+      var lines = new TrialLines(out, needed.size());
+      series.repeat(needed.size(), index -> runTrial(series, lines, index));
+      if (!isCutShort(series)) {
+        return true;
+      }
+      // Printed here, since the process ends with the signal handler.
+      printer.printProgress(run.progress(), clocks.wallClock(), Duration.ZERO);
+      printer.printSafety(state.trials());
+      var _ = printer.printRefuted(run.progress());
+      out.println("Interrupted; run the same command again to continue.");
+      out.flush();
+      return false;
     }
+  }
+
+  private boolean isCutShort(TrialSeries series) {
+    return series.isEndRequested() || (series.isStopped() && !run.progress().hasEnded());
   }
 
   /** Removes the environment in the middle of a trial, which does not count then. */
@@ -103,40 +117,27 @@ final class CertificationSession {
     series.interrupt();
   }
 
-  private boolean runTrials(TrialSeries series, AtomicBoolean isEnding) {
-    var lines = new TrialLines(out, needed.size());
-    int completed = 0;
-    for (int i = 0; i < needed.size(); i++) {
-      TrialOrder.NextTrial next = needed.get(i);
-      // A result may be decided before the last trial.
-      if (!run.needs(next.set(), next.seed())) {
-        continue;
-      }
-      lines.printStart(next.set(), next.seed());
-      Optional<FinishedTrial> result =
-          run.run(next.set(), next.seed(), (set, seed) -> series.run(set, seed, lines.live(set)));
-      result.ifPresent(trial ->
-          lines.printEnd(
-              trial,
-              TrialSafety.findings(state.trials().getLast().trial(), state.plan().promiseNames())));
-      completed++;
-      if (isEnding.get()
-          || result.isEmpty()
-          || (series.isStopped() && !run.progress().hasEnded())) {
-        // Printed here, since the process ends with the signal handler.
-        printer.printProgress(run.progress(), clocks.wallClock(), Duration.ZERO);
-        printer.printSafety(state.trials());
-        var _ = printer.printRefuted(run.progress());
-        out.println("Interrupted; run the same command again to continue.");
-        out.flush();
-        return false;
-      }
-      boolean isLast = run.progress().hasEnded() || i + 1 == needed.size();
-      if (!isLast && (completed == 1 || completed % BLOCK == 0)) {
-        printer.printProgress(run.progress(), clocks.wallClock(), left(needed.size() - i - 1));
-      }
+  private void runTrial(TrialSeries series, TrialLines lines, int index) {
+    TrialOrder.NextTrial next = needed.get(index);
+    // A result may be decided before the last trial.
+    if (!run.needs(next.set(), next.seed())) {
+      return;
     }
-    return true;
+    lines.printStart(next.set(), next.seed());
+    run.run(next.set(), next.seed(), (set, seed) -> series.attempt(set, seed, lines.live(set)))
+        .ifPresentOrElse(
+            trial ->
+                lines.printEnd(
+                    trial,
+                    TrialSafety.findings(
+                        state.trials().getLast().trial(), state.plan().promiseNames())),
+            series::requestEnd);
+    completed++;
+    int remaining = needed.size() - index - 1;
+    boolean isLast = remaining == 0 || run.progress().hasEnded() || isCutShort(series);
+    if (!isLast && (completed == 1 || completed % BLOCK == 0)) {
+      printer.printProgress(run.progress(), clocks.wallClock(), left(remaining));
+    }
   }
 
   /** Once a day, since a certificate states the measurement error on the day of its trials. */

@@ -28,12 +28,13 @@ import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.Terminal;
 import dev.ordeal.terminal.TerminalText;
-import dev.ordeal.trials.EnvironmentPool;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.JavaErrors;
+import dev.ordeal.trials.Reuse;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.Trial;
+import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.World;
 import dev.ordeal.yaml.Problems;
@@ -43,7 +44,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -155,14 +156,17 @@ public final class RunCommand extends Subcommand {
     runText.beginning(chosenSeed, folder).forEach(textOut::println);
     TerminalText.notes(problems).forEach(textOut::println);
     textOut.flush();
-    Function<Trial.Result, ExitCode> printResult =
-        result -> print(result, runText, chosenSeed, textOut);
-    if (simulated) {
-      var progress = new ProgressLines(textOut, false, scenario.get().steps());
-      return printResult.apply(
-          Simulation.run(scenario.get(), file, chosenSeed, folder, List.of(progress)));
-    }
-    return runInContainers(scenario.get(), chosenSeed, folder, textOut, printResult);
+    var set = TrialSet.asWritten(file, scenario.get(), simulated);
+    var series = new TrialSeries(folder, chosenSeed, Reuse.NOTHING);
+    var progress =
+        new ProgressLines(textOut, !simulated && Terminal.canClearLines(), scenario.get().steps());
+    Supplier<ExitCode> trial =
+        () -> {
+          Trial.Result result = series.run(set, chosenSeed, folder, List.of(progress));
+          progress.end();
+          return print(result, runText, chosenSeed, textOut);
+        };
+    return simulated ? trial.get() : runInContainers(series, trial, chosenSeed, textOut);
   }
 
   private ExitCode print(
@@ -192,33 +196,21 @@ public final class RunCommand extends Subcommand {
   }
 
   private ExitCode runInContainers(
-      Scenario scenario,
-      long chosenSeed,
-      Path folder,
-      PrintWriter textOut,
-      Function<Trial.Result, ExitCode> printResult) {
-    var progress = new ProgressLines(textOut, Terminal.canClearLines(), scenario.steps());
+      TrialSeries series, Supplier<ExitCode> trial, long chosenSeed, PrintWriter textOut) {
     World world = JavaErrors.ofThisProcess().world(chosenSeed);
-    var pool = new EnvironmentPool(world);
-    EnvironmentPool.Lease lease = pool.lease(scenario.plan());
-    var trial =
-        new Trial(
-            scenario, file, chosenSeed, world, lease.environment(), folder, List.of(progress));
     var host =
         new EnvironmentHost(
             world, textOut, Optional.empty(), name -> ContainerEngine.connect().labelled(name));
     Runnable interrupt =
         () -> {
-          trial.interrupt("interrupted");
+          series.interrupt();
           host.requestEnd();
         };
-    try (var _ = SignalHandler.install(interrupt, pool::close);
-        pool) {
-      Trial.Result result = trial.run(lease.preparation());
-      progress.end();
-      ExitCode code = printResult.apply(result);
+    try (var _ = SignalHandler.install(interrupt, series::close);
+        series) {
+      ExitCode code = trial.get();
       if (keep && !host.isEndRequested()) {
-        keepRunning(host, lease.environment());
+        series.environment().ifPresent(environment -> keepRunning(host, environment));
       }
       return code;
     }

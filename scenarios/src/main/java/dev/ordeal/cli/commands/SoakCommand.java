@@ -12,8 +12,9 @@ import dev.ordeal.promises.Capability;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.trials.AgentChoice;
+import dev.ordeal.trials.Reuse;
 import dev.ordeal.trials.Soak;
-import dev.ordeal.trials.SoakRound;
+import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.io.PrintWriter;
@@ -111,13 +112,11 @@ public final class SoakCommand extends Subcommand {
     out.println("environment: " + environment + ", first seed: " + first + ", folder: " + folder);
     out.flush();
     var printer = new SoakPrinter(out);
-    var soak =
-        new Soak(
-            new Soak.Settings(scenarios, first, limit.orElseThrow(), rounds, keepGoing, folder));
-    try (var _ = SignalHandler.install(soak::interrupt, soak::close);
-        soak) {
-      List<SoakRound> rounds = soak.run(printer::line, out::println);
-      return printer.print(rounds);
+    var soak = new Soak(scenarios, first, limit.orElseThrow(), rounds, keepGoing, folder);
+    var series = new TrialSeries(folder, first, Reuse.EVERYTHING);
+    try (var _ = SignalHandler.install(series::interrupt, series::close);
+        series) {
+      return printer.print(soak.run(series, printer::line, out::println));
     }
   }
 

@@ -13,6 +13,7 @@ import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.FinishedTrial;
 import dev.ordeal.trials.PhaseTimes;
+import dev.ordeal.trials.Reuse;
 import dev.ordeal.trials.SkippedScenario;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
@@ -66,31 +67,16 @@ record TrialOrder(List<NextTrial> trials) {
     List<FinishedTrial> all = new ArrayList<>();
     var lines = new TrialLines(out, trials.size());
     var times = new PhaseTimes();
-    World world = RealWorld.of(first);
-    var series = new TrialSeries(folder, first, options.isSameCluster());
+    var series = new TrialSeries(folder, first, Reuse.of(options.isSameCluster()));
     try (var _ = SignalHandler.install(series::interrupt, series::close);
         series) {
-      for (NextTrial next : trials) {
-        if (!series.isInterrupted() && !series.isStopped()) {
-          lines.printStart(next.set(), next.seed());
-          List<Consumer<Event>> listeners = new ArrayList<>(lines.live(next.set()));
-          listeners.add(times);
-          Moment begun = world.monotonic();
-          FinishedTrial trial;
-          try {
-            trial = series.run(next.set(), next.seed(), listeners);
-          } catch (UnsupportedProject refusal) {
-            if (!all.isEmpty()) {
-              write(all, options, folder);
-            }
-            throw refusal;
-          }
-          boolean inContainers = next.set().delays().isEmpty();
-          times.endTrial(
-              world.monotonic().since(begun), inContainers && trial.judgement().isPresent());
-          lines.printEnd(trial);
-          all.add(trial);
+      try {
+        series.repeat(trials.size(), i -> all.add(run(trials.get(i), series, lines, times)));
+      } catch (UnsupportedProject refusal) {
+        if (!all.isEmpty()) {
+          write(all, options, folder);
         }
+        throw refusal;
       }
       write(all, options, folder);
     }
@@ -98,6 +84,20 @@ record TrialOrder(List<NextTrial> trials) {
       out.println(times.text());
     }
     return all;
+  }
+
+  private static FinishedTrial run(
+      NextTrial next, TrialSeries series, TrialLines lines, PhaseTimes times) {
+    lines.printStart(next.set(), next.seed());
+    List<Consumer<Event>> listeners = new ArrayList<>(lines.live(next.set()));
+    listeners.add(times);
+    World clock = RealWorld.of(next.seed());
+    Moment begun = clock.monotonic();
+    FinishedTrial trial = series.attempt(next.set(), next.seed(), listeners);
+    boolean inContainers = next.set().delays().isEmpty();
+    times.endTrial(clock.monotonic().since(begun), inContainers && trial.judgement().isPresent());
+    lines.printEnd(trial);
+    return trial;
   }
 
   private void write(List<FinishedTrial> all, TrialOptions options, Path folder) {
