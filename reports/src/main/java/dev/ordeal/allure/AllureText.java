@@ -20,7 +20,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Texts of Allure results. The categories of {@link ResultsFolder} match them. */
+/**
+ * The names, tags and status messages of Allure results. The categories of {@link ResultsFolder}
+ * match them.
+ */
 final class AllureText {
   /** The name prefix and tag of a run that broke a promise as expected. */
   static final String BROKEN_AS_EXPECTED = "broken as expected";

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What Allure knows a result by. It shows only the latest of all results with one identity, and the
- * others as its retries, so no two runs may share one.
+ * The identity of a run in an Allure report. It shows only the latest of all results with one
+ * identity, and the others as its retries, so no two runs may share one.
  *
  * @param name the same for the same run in a later build, which continues its history
  * @param run tells this run from others of the same name

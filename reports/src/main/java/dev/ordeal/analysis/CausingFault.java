@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The fault from which a degradation counts: the latest one before it that was not seen to be
- * harmless.
+ * The fault that is blamed for a period of degraded service: the latest one before it that was not
+ * seen to be harmless.
  *
  * @param atNs when it began to act
  * @param alternative an earlier fault that may be the cause as well

@@ -1,6 +1,6 @@
 package dev.ordeal.analysis;
 
-/** A period that concerns {@code node}. */
+/** A time interval on one node, in nanoseconds since the start of the run. */
 public record Span(String node, long fromNs, long toNs) {
   public boolean overlaps(long from, long to) {
     return fromNs <= to && from <= toNs;

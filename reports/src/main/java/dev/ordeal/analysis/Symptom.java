@@ -3,7 +3,8 @@ package dev.ordeal.analysis;
 import java.util.List;
 
 /**
- * An observation that shows which part did not do its job.
+ * An observation that points to the failed part of a cluster, and so helps to explain a broken
+ * promise.
  *
  * @param members where the part runs; empty for the application
  * @param observation a clause, such as {@code it did not answer}

@@ -10,9 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tells a fast failover from a stolen leader key. The run must have that feature; the commits of
- * the former leader must have paused for half of its timeout, the time after which a ballot is
- * opened; and it must commit nothing on that timeline which was sent after the change.
+ * Classifies a direct change of the leader key between two nodes: a legitimate fast failover, or a
+ * stolen key. The run must have that feature; the commits of the former leader must have paused for
+ * half of its timeout, the time after which a ballot is opened; and it must commit nothing on that
+ * timeline which was sent after the change.
  *
  * <p>Limits: if steps change the settings, the feature counts as on in the whole run, with its
  * shortest timeout. A leader that has not committed yet counts as paused.

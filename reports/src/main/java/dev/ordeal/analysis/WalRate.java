@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** How busy the database was. */
+/** Computes the rate at which a run wrote WAL, as a measure of how busy the database was. */
 public final class WalRate {
   /** Its name among the figures of a verdict. */
   public static final String FIGURE = "WAL per second";

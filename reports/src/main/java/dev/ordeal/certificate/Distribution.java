@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What was measured in all trials, in the unit of the promise.
+ * The distribution of the values that the trials of a certificate measured for one promise, in the
+ * unit of that promise.
  *
  * @param bound the promised bound, as a number
  * @param greatest the greatest value of all trials

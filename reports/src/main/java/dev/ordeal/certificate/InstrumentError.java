@@ -6,7 +6,7 @@ import static dev.ordeal.certificate.Validation.requireFinite;
 import java.time.Instant;
 
 /**
- * The error of the instrument: outages of known length, compared with what was measured.
+ * Ordeal's own error in measuring outages, found by measuring outages of known length.
  *
  * @param outages how many were planted
  * @param worstSeconds the error with the largest absolute value; negative if measured too short

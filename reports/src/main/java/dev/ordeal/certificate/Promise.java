@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A promise of a scenario.
+ * A promise of a scenario as a certificate states it.
  *
  * @param scenario the name of its file without extension; the same as in {@link TrialRecord}
  * @param name {@code writes-out}

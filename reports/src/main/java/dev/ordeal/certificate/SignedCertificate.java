@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A certificate as its user gets it.
+ * The two files of a signed certificate: the page for people and the data for programs.
  *
  * @param page an HTML file that also holds the data
  * @param data a DSSE envelope with an in-toto statement

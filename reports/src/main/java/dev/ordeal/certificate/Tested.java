@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What was tested.
+ * The part of a certificate that states what was tested: world, agent, versions and files.
  *
  * @param world {@code containers} or {@code simulated}
  * @param agent the agent with its times: {@code patroni:20/1/3}

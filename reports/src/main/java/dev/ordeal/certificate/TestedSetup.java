@@ -16,8 +16,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Describes what was tested. It is read from the signed texts of the tested files, which
- * certificates of every version have.
+ * Describes the tested environment and scenarios for the readers of a certificate. It is read from
+ * the signed texts of the tested files, which certificates of every version have.
  */
 public final class TestedSetup {
   private static final String NOT_RECORDED = "not recorded";

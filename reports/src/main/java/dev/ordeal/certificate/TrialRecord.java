@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One trial.
+ * One trial as a certificate lists it, with its result for each promise.
  *
  * @param scenario the name of its file without extension
  * @param offsetSeconds the random delay before the first step

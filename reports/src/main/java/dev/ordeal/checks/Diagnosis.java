@@ -23,8 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds to a broken verdict the part that failed in the time of its witnesses, and the error that
- * this part logged most often. It needs only the witnesses, so it serves users' own checks too.
+ * Explains a broken promise: adds to its verdict the part of the cluster that failed at that time,
+ * and the error that this part logged most often. It needs only the witnesses, so it serves users'
+ * own checks too.
  */
 public final class Diagnosis {
   private static final int MOST_WITNESSES = 3;

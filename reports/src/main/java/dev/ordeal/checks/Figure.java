@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.DoubleFunction;
 
 /**
- * A number that a check found. {@code unit} is {@code s}, {@code ms}, {@code 1}, {@code %} or
- * {@code B}.
+ * A named value that a check measured, such as the length of an outage. {@code unit} is {@code s},
+ * {@code ms}, {@code 1}, {@code %} or {@code B}.
  *
  * @param value NaN if it was not observed
  * @param certainty in files only for a lower bound, since the value tells the others apart

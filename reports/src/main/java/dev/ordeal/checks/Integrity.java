@@ -5,7 +5,7 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.IntegrityChecked.Subject;
 import java.util.List;
 
-/** The stored data is intact at the end of the run. */
+/** Holds if the audit at the end of the run finds the stored data intact. */
 public record Integrity(Subject subject) implements Check {
   @Override
   public String promise() {

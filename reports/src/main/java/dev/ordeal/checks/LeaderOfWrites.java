@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Whether the node that acknowledged a write was the leader, by what the run could observe. */
+/** Decides from a run's evidence whether the node that acknowledged a write was the leader. */
 @FunctionalInterface
 interface LeaderOfWrites {
   long USUAL_WATCH_DELAY_NS = 100_000_000;

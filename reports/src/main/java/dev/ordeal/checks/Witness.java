@@ -2,7 +2,10 @@ package dev.ordeal.checks;
 
 import java.util.List;
 
-/** An observation with its nodes and time, in nanoseconds since the start of the run. */
+/**
+ * An observation that a verdict cites as proof, with its nodes and its time in nanoseconds since
+ * the start of the run.
+ */
 public record Witness(String words, List<String> nodes, long fromNs, long toNs) {
   public Witness {
     nodes = List.copyOf(nodes);

@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Splits an event of a frequent kind into its numbers and a pattern, which is the event without
- * them. Most events of a run share a few patterns.
+ * Packs events of a frequent kind to save memory, by splitting each into its numbers and a pattern,
+ * which is the event without them. Most events of a run share a few patterns.
  *
  * @param width the count of the numbers
  * @param join the event, from its pattern and its numbers by their index

@@ -1,6 +1,9 @@
 package dev.ordeal.evidence;
 
-/** Records events. Safe for concurrent tasks; events of one task keep their order. */
+/**
+ * Adds events to the evidence of a run. Safe for concurrent tasks; events of one task keep their
+ * order.
+ */
 public interface Recorder {
   void record(Event event);
 

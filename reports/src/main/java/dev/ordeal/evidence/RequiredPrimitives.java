@@ -5,7 +5,10 @@ import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 
-/** Makes primitive fields required. By default, Jackson reads a missing one as 0 or false. */
+/**
+ * Makes Jackson reject JSON in which a primitive field is missing. By default, Jackson reads a
+ * missing one as 0 or false.
+ */
 final class RequiredPrimitives extends JacksonAnnotationIntrospector {
   private static final long serialVersionUID = 1;
 

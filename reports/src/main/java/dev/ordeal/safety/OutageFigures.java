@@ -5,8 +5,8 @@ import dev.ordeal.checks.Verdict;
 import java.util.List;
 
 /**
- * The time without writes that all views of a run state, with the certainty that it was judged
- * with.
+ * Selects the figures on a run's time without writes, so that terminal, pages and result files all
+ * state the same ones.
  */
 public final class OutageFigures {
   public static final String PROMISE = "writes-out";

@@ -3,8 +3,8 @@ package dev.ordeal.adopt;
 import java.util.List;
 
 /**
- * An environment file for a Compose project. Contains no password that the user has not written
- * into a draft.
+ * The result of {@code adopt}: an environment file for a Compose project, with a summary. Contains
+ * no password that the user has not written into a draft.
  *
  * @param text the file
  * @param summary what it says, for the user to check

@@ -4,7 +4,7 @@ import dev.ordeal.assess.advice.Weakness;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An assessment for a pull request. */
+/** Renders an assessment as Markdown, for a pull request. */
 final class AssessmentMarkdown {
   private AssessmentMarkdown() {}
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The page of an assessment. Its first screen has the verdict, the worst weakness and what to
- * change.
+ * Renders an assessment as an HTML page. Its first screen has the verdict, the worst weakness and
+ * what to change.
  */
 final class AssessmentPage {
   private final AssessmentText text;

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The sentences and tables that the terminal, the page and the Markdown share. Code is in
- * backticks.
+ * The sentences and tables of an assessment, which the terminal, the page and the Markdown share.
+ * Code is in backticks.
  *
  * @param comparison the lines about a baseline
  */

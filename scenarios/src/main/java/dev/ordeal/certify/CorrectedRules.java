@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds where the recorded trials of an earlier release would not be certified today. This needs no
- * evidence.
+ * Finds results in a certificate of an earlier release that the current rules would not certify.
+ * This needs no evidence.
  */
 public final class CorrectedRules {
   private CorrectedRules() {}

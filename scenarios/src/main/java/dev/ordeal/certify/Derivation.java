@@ -18,8 +18,8 @@ import java.util.function.IntFunction;
 import java.util.stream.DoubleStream;
 
 /**
- * The results that follow from a plan and its trials. A certificate gets its results here when it
- * is signed, and again when it is verified.
+ * Computes the results of a certification from its plan and its trials. A certificate gets its
+ * results here when it is signed, and again when it is verified.
  */
 public record Derivation(
     List<Certification.Objective> objectives, List<InEveryTrial> inEveryTrial) {

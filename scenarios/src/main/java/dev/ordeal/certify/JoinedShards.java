@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The shards of a certification, joined. */
+/** Joins the shards of a certification that ran on several machines, for {@code merge}. */
 public record JoinedShards(List<Path> folders, CertificationState.Content content) {
 
   /**

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The checks of certified promises, made from their terms. */
+/** Builds the checks that judge the promises of a certification, from their stored terms. */
 public final class ObjectiveChecks {
   private static final String FILE = "certificate";
 

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An environment file beside an objective file. The scenarios, which may be elsewhere, need its
- * absolute path.
+ * Resolves the path of an environment file that lies beside an objective file. The scenarios, which
+ * may be elsewhere, need its absolute path.
  */
 final class OwnEnvironment {
   private static final String BASED_ON = "based-on";

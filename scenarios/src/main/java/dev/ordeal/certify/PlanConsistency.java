@@ -13,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Computes a stored plan again, from its promises and from the text of its objective. */
+/**
+ * Detects an altered certification plan, by computing it again from its promises and from the text
+ * of its objective.
+ */
 final class PlanConsistency {
   private PlanConsistency() {}
 

@@ -3,7 +3,8 @@ package dev.ordeal.certify;
 import java.util.Optional;
 
 /**
- * A promise with the limits that were fixed before the first trial.
+ * A promise of a certification, with the numbers of permitted misses that were fixed before the
+ * first trial.
  *
  * @param terms in the scenario language
  * @param bound as text

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A promise of an objective file.
+ * A promise of an objective file, with the share of trials in which it must hold.
  *
  * @param entry the name and the terms as in a scenario, without the share
  * @param share the share of trials in which it must hold; empty for every trial

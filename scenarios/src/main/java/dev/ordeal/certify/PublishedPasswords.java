@@ -7,8 +7,9 @@ import dev.ordeal.yaml.Problems;
 import java.util.List;
 
 /**
- * A certificate contains the environment file, and is published. So the file of a Compose
- * environment may refer to passwords, but must not contain them.
+ * Finds passwords that a certificate would publish. A certificate contains the environment file,
+ * and is published. So the file of a Compose environment may refer to passwords, but must not
+ * contain them.
  */
 public final class PublishedPasswords {
   private PublishedPasswords() {}

@@ -5,8 +5,9 @@ import java.util.Optional;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 
 /**
- * How many of a fixed number of trials may miss a promise. Both limits follow from the binomial
- * distribution alone, whatever the distribution of the measured times.
+ * The statistical test of a certification: how many of a fixed number of trials may miss a promise.
+ * Both limits follow from the binomial distribution alone, whatever the distribution of the
+ * measured times.
  *
  * <p>{@code missesAllowed} is the largest number with which the promise is shown: if it were kept
  * in a smaller share of trials than promised, so few misses would have at most the probability 1 -

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The plan and the results of a signed certificate, computed again from its trials. A signature
- * only shows who made the claims; this shows that they follow from the data.
+ * Verifies the plan and the results of a signed certificate, by computing them again from its
+ * trials. A signature only shows who made the claims; this shows that they follow from the data.
  *
  * @param derived equal to the signed results, except that the limits of quantiles are always
  *     one-sided

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A trial of a certification; a line of its state.
+ * A finished trial of a certification, stored as one line of {@code trials.jsonl}.
  *
  * @param storyHeld whether every step was done and the environment settled; without that a promise
  *     that was not broken is inconclusive

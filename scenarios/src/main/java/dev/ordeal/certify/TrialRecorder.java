@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Makes the stored lines of finished trials.
+ * Converts the finished trials of a certification into the records that are stored.
  *
  * @param folder the folder of the certification
  */

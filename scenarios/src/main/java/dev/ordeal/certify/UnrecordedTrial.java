@@ -21,8 +21,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * A trial without a recorded result. It may have a run folder already, if the process or the
- * machine ended in the middle of it.
+ * A trial of a certification that has no recorded result yet, and the rules for resuming it. It may
+ * have a run folder already, if the process or the machine ended in the middle of it.
  *
  * <p>Whether it is run again must not depend on whether it went well. So it counts if its evidence
  * is complete, or shows a broken promise already. Otherwise it is run again with the same seed,

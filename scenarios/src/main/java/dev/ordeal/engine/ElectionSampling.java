@@ -5,7 +5,7 @@ import dev.ordeal.environment.running.Inspection;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.world.TaskGroup;
 
-/** Samples the facts of an election throughout a run whose promises need them. */
+/** Samples throughout a run whether a leader could be elected, if a promise needs that. */
 final class ElectionSampling {
   private final RunContext run;
   private final TaskGroup group;

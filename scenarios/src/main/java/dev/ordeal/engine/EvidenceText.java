@@ -1,6 +1,6 @@
 package dev.ordeal.engine;
 
-/** Formats failures for evidence. */
+/** Formats an exception as text for the evidence of a run. */
 final class EvidenceText {
   private EvidenceText() {}
 

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Makes the node that a scenario asks for the leader, before anything is observed. */
+/**
+ * Moves the leadership to the node that a scenario names as {@code first-leader}, before anything
+ * is observed.
+ */
 final class FirstLeader {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);

@@ -10,7 +10,10 @@ import dev.ordeal.language.Scenario;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The inspections of the environment that a scenario's promises need. */
+/**
+ * Selects the audits of the environment, such as those of access control, that a scenario's
+ * promises need.
+ */
 public final class Inspections {
   private Inspections() {}
 

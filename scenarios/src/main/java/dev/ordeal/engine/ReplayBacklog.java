@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Under background work, standbys stream long before they have replayed what they received. */
+/**
+ * Waits until the standbys have replayed the WAL that they have received. Under background work,
+ * standbys stream long before they have replayed what they received.
+ */
 final class ReplayBacklog {
   /** Longer than the server sensor's interval, and less than half the lag that the checks allow. */
   private static final Duration INTERVAL = Duration.ofMillis(400);

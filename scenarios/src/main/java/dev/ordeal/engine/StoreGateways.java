@@ -5,7 +5,10 @@ import dev.ordeal.names.NodeName;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Keeps the gateways of a copy's store from leading around a fault on the links to that store. */
+/**
+ * Adds the gateways of a Compose project's store to a network fault on that store, so that no
+ * traffic can go around the fault.
+ */
 record StoreGateways(EnvironmentPlan plan) {
   /** {@code end}; if it has all members of the store, with the gateways of no other end. */
   List<String> addedTo(List<String> end, List<String> otherEnd) {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Promotions are refused, or the node fails around its promotion, so that timelines are begun and
- * left. The archive must still lead to the last primary.
+ * A kind of random schedule in which promotions are refused, or the node fails around its
+ * promotion, so that timelines are begun and left. The archive must still lead to the last primary.
  */
 final class AbandonedPromotions implements ScheduleKind {
   @Override

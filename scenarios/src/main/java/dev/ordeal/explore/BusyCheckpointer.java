@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A checkpointer reloads nothing for a long time, as in a slow checkpoint. Meanwhile standbys leave
- * and return, or the leader changes. Then the leader loses its standbys and the store.
+ * A kind of random schedule in which a checkpointer reloads nothing for a long time, as in a slow
+ * checkpoint. Meanwhile standbys leave and return, or the leader changes. Then the leader loses its
+ * standbys and the store.
  */
 final class BusyCheckpointer implements ScheduleKind {
   @Override

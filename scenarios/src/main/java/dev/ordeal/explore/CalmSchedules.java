@@ -4,7 +4,10 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.promises.Capability;
 import java.util.random.RandomGenerator;
 
-/** The kinds that version 4 of the generator added. Most end with a long calm under faults. */
+/**
+ * Chooses among the kinds of random schedule that exist from version 4 of the generator on. Most
+ * end with a long calm under faults.
+ */
 final class CalmSchedules {
   private static final int KIND_CASES = 22;
   private static final int LONGEST_INTERVAL_SECONDS = 20;

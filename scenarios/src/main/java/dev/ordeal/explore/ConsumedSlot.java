@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * A consumer reads a permanent logical slot during a schedule of another kind. Often a replica is
- * copied anew first, so that it lacks the WAL at which the slot stands.
+ * A kind of random schedule in which a consumer reads a permanent logical slot during a schedule of
+ * another kind. Often a replica is copied anew first, so that it lacks the WAL at which the slot
+ * stands.
  *
  * @param seconds the time between two reads
  */

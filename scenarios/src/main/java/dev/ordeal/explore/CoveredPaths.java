@@ -11,7 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The states and rules that a run has covered.
+ * The coverage of a simulated run: the states of the cluster that it reached, and the agent's rules
+ * that it exercised.
  *
  * @param states hashes of the distinct states of the cluster: the leader and the last sample of
  *     every agent

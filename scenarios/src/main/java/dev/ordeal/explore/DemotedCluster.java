@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * The cluster becomes the standby of a primary that it cannot reach, suffers faults, and is
- * promoted again.
+ * A kind of random schedule in which the cluster becomes the standby of a primary that it cannot
+ * reach, suffers faults, and is promoted again.
  *
  * @param onlyReplication whether the only fault cuts replication, from before the demotion
  */

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Single calls of all agents fail or take long throughout a schedule of another kind. */
+/**
+ * A kind of random schedule in which single calls of all agents fail or take long throughout a
+ * schedule of another kind.
+ */
 record DisturbedAgents(ScheduleKind other) implements ScheduleKind {
   @Override
   public List<DraftStep> steps(RandomSteps randomSteps) {

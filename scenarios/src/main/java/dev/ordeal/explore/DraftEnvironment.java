@@ -21,7 +21,7 @@ import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 
 /**
- * The environment of a draft.
+ * The environment of a generated scenario.
  *
  * @param name the name or the file of an environment
  * @param store replaces the environment's own

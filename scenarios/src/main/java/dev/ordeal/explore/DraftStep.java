@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * One step of a draft.
+ * One step of a generated scenario.
  *
  * @param after the time between the step before and this one
  * @param verb the action, as in a scenario file

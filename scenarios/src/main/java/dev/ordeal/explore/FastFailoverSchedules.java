@@ -4,7 +4,10 @@ import static dev.ordeal.explore.RandomSteps.group;
 
 import java.util.random.RandomGenerator;
 
-/** The schedules of an environment with fast failover. None limits the time of a failover. */
+/**
+ * Chooses the random schedules for an environment with fast failover. None limits the time of a
+ * failover.
+ */
 final class FastFailoverSchedules {
   private static final int KIND_CASES = 20;
 

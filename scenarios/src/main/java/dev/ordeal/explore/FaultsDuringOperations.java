@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Operations with faults while they run: a leader that is switching over or restarting is in a
- * state that faults at other times never hit.
+ * A kind of random schedule with faults during operations: a leader that is switching over or
+ * restarting is in a state that faults at other times never hit.
  */
 final class FaultsDuringOperations implements ScheduleKind {
   private static final int MOST_OPERATIONS = 3;

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Programs that are no members receive WAL, some under the names of members. Then the leader loses
- * standbys and fails, so that a write is lost if only such a program has confirmed it.
+ * A kind of random schedule in which programs that are no members receive WAL, some under the names
+ * of members. Then the leader loses standbys and fails, so that a write is lost if only such a
+ * program has confirmed it.
  */
 final class ForeignConfirmations implements ScheduleKind {
   @Override

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * A standby cannot finish a promotion, since its replay is frozen or its archive hangs; then it is
- * chosen as the leader, or may be. Another node must take over long before the fault ends.
+ * A kind of random schedule in which a standby cannot finish a promotion, since its replay is
+ * frozen or its archive hangs; then it is chosen as the leader, or may be. Another node must take
+ * over long before the fault ends.
  *
  * @param plan the environment of the schedule
  * @param byArchive whether the archive hangs

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Deletes keys of a running cluster. If nothing else fails, the leader stays and writes them again.
+ * A kind of random schedule that deletes the keys of a running cluster from the store. If nothing
+ * else fails, the leader stays and writes them again.
  *
  * @param excusesLoss whether writes may be lost if something else fails
  */

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The synchronous standbys or the leader change. Then the leader and perhaps others go down, agents
- * restart, and keys are deleted, made invalid or restored to their state before the change.
+ * A kind of random schedule in which the store loses keys while no primary runs. The synchronous
+ * standbys or the leader change. Then the leader and perhaps others go down, agents restart, and
+ * keys are deleted, made invalid or restored to their state before the change.
  */
 final class KeysLostWithoutPrimary implements ScheduleKind {
   private static final String SNAPSHOT = "store-snapshot";

@@ -12,8 +12,9 @@ import java.util.SequencedMap;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Keys are written from outside, around a failure of the leader or another fault: an invalid value,
- * a request that is not due, or the member key of another product.
+ * A kind of random schedule in which keys are written from outside, around a failure of the leader
+ * or another fault: an invalid value, a request that is not due, or the member key of another
+ * product.
  *
  * @param excusesAgents whether an operator deletes an invalid key in the end, and writes may be
  *     lost

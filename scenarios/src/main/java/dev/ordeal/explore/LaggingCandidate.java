@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * With asynchronous replication, a replica falls far behind the lag limit, and then the leader
- * fails. That replica must not be elected, although it has a priority or a later switchover names
- * it.
+ * A kind of random schedule in which an asynchronous replica falls far behind the lag limit, and
+ * then the leader fails. That replica must not be elected, although it has a priority or a later
+ * switchover names it.
  *
  * @param isPreferred whether the tags of one node give it a higher priority
  */

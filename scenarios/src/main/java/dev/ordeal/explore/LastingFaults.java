@@ -3,7 +3,10 @@ package dev.ordeal.explore;
 import java.util.ArrayList;
 import java.util.List;
 
-/** About half of the faults of another kind are not healed before a long calm has passed. */
+/**
+ * A kind of random schedule that leaves about half of the faults of another kind in force until a
+ * long quiet period has passed.
+ */
 record LastingFaults(ScheduleKind other) implements ScheduleKind {
   @Override
   public List<DraftStep> steps(RandomSteps randomSteps) {

@@ -7,8 +7,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The leader loses its standbys and goes on without them, while they vote. All requests to the
- * store are slow, so that its change of the key {@code sync} may cross their takeover.
+ * A kind of random schedule in which the leader loses its standbys and goes on without them, while
+ * they vote. All requests to the store are slow, so that its change of the key {@code sync} may
+ * cross their takeover.
  */
 final class LateTakeover implements ScheduleKind {
   @Override

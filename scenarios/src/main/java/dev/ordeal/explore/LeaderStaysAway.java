@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The leader fails for good while its standbys are out of step or are being replaced. Its successor
- * may fail too, and return.
+ * A kind of random schedule in which the leader fails for good while its standbys are out of step
+ * or are being replaced. Its successor may fail too, and return.
  */
 final class LeaderStaysAway implements ScheduleKind {
   @Override

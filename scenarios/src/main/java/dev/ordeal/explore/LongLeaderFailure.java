@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * The store is unreachable for a while, or the leader changes; later the leader fails for a long
- * time, so that another node must take over.
+ * A kind of random schedule in which the store is unreachable for a while, or the leader changes;
+ * later the leader fails for a long time, so that another node must take over.
  *
  * @param plan the environment of the schedule
  * @param excusesNewLeader whether a leader need not be replaced before it has a synchronous standby

@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Maintenance mode begins and ends while nodes are cut off or down, so that some agents miss it.
- * Nobody promotes a server, so there is one primary at most, and no synchronous write is lost.
+ * A kind of random schedule in which maintenance mode begins and ends while nodes are cut off or
+ * down, so that some agents miss it. Nobody promotes a server, so there is one primary at most, and
+ * no synchronous write is lost.
  */
 final class MaintenanceInPartitions implements ScheduleKind {
   @Override

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Promotes a replica without the agents, in maintenance mode or during another fault. Then two
- * nodes commit writes whatever the agents do, but acknowledged writes are kept, and in the end all
- * nodes follow one leader.
+ * A kind of random schedule that promotes a replica without the agents, in maintenance mode or
+ * during another fault. Then two nodes commit writes whatever the agents do, but acknowledged
+ * writes are kept, and in the end all nodes follow one leader.
  */
 final class ManualPromotions implements ScheduleKind {
   private static final String MAINTENANCE = "maintenance";

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * One node loses its data and returns empty, perhaps before its lease has expired. Nothing else
- * fails: two faults may destroy every copy of a write.
+ * A kind of random schedule in which one node loses its data and returns empty, perhaps before its
+ * lease has expired. Nothing else fails: two faults may destroy every copy of a write.
  */
 final class NodeWiped implements ScheduleKind {
   @Override

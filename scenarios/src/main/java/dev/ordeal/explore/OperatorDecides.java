@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An operator forces failovers between faults, or works in maintenance mode. Either may lose
- * writes, but in the end all nodes follow one leader.
+ * A kind of random schedule in which an operator forces failovers between faults, or works in
+ * maintenance mode. Either may lose writes, but in the end all nodes follow one leader.
  *
  * @param maintenance whether the cluster is in maintenance mode until the end
  * @param excusesAgents whether promises are left out even if no step forces a promotion

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Up to eight faults at random times, with only the promises that hold for every schedule. */
+/**
+ * The basic kind of random schedule: up to eight faults at random times, with only the promises
+ * that hold for every schedule.
+ */
 final class RandomFaults implements ScheduleKind {
   private static final int MOST_STEPS = 8;
   private static final int ONE_IN = 6;

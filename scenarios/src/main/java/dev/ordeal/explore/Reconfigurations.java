@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The dynamic configuration changes between faults. */
+/** A kind of random schedule in which the dynamic configuration changes between faults. */
 final class Reconfigurations implements ScheduleKind {
   private static final int MOST_CHANGES = 3;
   private static final String MODE = "synchronous_mode";

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Standbys replay late, so that they have acknowledged commits which they have not applied. Then
- * either any faults follow, or the leader fails while one standby is cut off and another restarts.
+ * A kind of random schedule in which standbys replay late, so that they have acknowledged commits
+ * which they have not applied. Then either any faults follow, or the leader fails while one standby
+ * is cut off and another restarts.
  */
 final class ReplayLag implements ScheduleKind {
   private static final String SETTING = "postgresql.recovery_conf.recovery_min_apply_delay";

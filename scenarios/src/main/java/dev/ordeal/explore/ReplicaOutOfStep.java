@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node is cut off from replication while the leader changes. It returns with WAL that the new
- * leader lacks, or needs WAL that the new leader, a recent copy, never had.
+ * A kind of random schedule in which a node is cut off from replication while the leader changes.
+ * It returns with WAL that the new leader lacks, or needs WAL that the new leader, a recent copy,
+ * never had.
  *
  * @param ahead whether that node is the old leader
  */

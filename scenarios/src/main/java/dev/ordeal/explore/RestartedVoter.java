@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One standby votes late. Meanwhile the server of another restarts, and its agent then misses the
- * end of the ballot, while the old leader becomes reachable again.
+ * A kind of random schedule that restarts a voter during the ballot of a fast failover. One standby
+ * votes late. Meanwhile the server of another restarts, and its agent then misses the end of the
+ * ballot, while the old leader becomes reachable again.
  */
 final class RestartedVoter implements ScheduleKind {
   @Override

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Switchovers and restarts are scheduled between faults. They become due, become stale while the
- * agents cannot act, or lie far ahead.
+ * A kind of random schedule in which switchovers and restarts are scheduled between faults. They
+ * become due, become stale while the agents cannot act, or lie far ahead.
  */
 final class ScheduledOperations implements ScheduleKind {
   static final Duration FAR_AHEAD = Duration.ofDays(1);

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The final schedule of a seed, with the faults that were added after its first run, and its last
- * run.
+ * The result of exploring one seed: its final schedule, with the faults that were added after its
+ * first run, and its last run.
  *
  * @param simulations the number of runs: one for the generated schedule, and one for each added
  *     fault

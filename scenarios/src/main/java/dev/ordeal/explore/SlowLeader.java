@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The leader's server hangs in the middle of its work: a start after a crash, a restart, or the
- * checkpoint and shutdown of a switchover.
+ * A kind of random schedule in which the leader's server hangs in the middle of its work: a start
+ * after a crash, a restart, or the checkpoint and shutdown of a switchover.
  */
 final class SlowLeader implements ScheduleKind {
   @Override

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * Repeated faults on one member of the store, with disconnected clients and switchovers. Since the
- * store always keeps a majority, the leader changes only by switchovers, and no acknowledged write
- * is lost, synchronous or not.
+ * A kind of random schedule with repeated faults on one member of the store, disconnected clients
+ * and switchovers. Since the store always keeps a majority, the leader changes only by switchovers,
+ * and no acknowledged write is lost, synchronous or not.
  *
  * @param limitsOutage whether a schedule without switchovers also promises that writes go on
  */

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * For failsafe mode: the whole store is unavailable once or twice, mostly for longer than a lease,
- * and clients are disconnected. As long as the leader reaches all members it stays leader, without
- * an outage.
+ * A kind of random schedule for failsafe mode: the whole store is unavailable once or twice, mostly
+ * for longer than a lease, and clients are disconnected. As long as the leader reaches all members
+ * it stays leader, without an outage.
  */
 final class StoreOutage implements ScheduleKind {
   private static final int MOST_FAILURES = 2;

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The store comes back with other contents: from a snapshot that names a former leader, or empty
- * after an outage in which the leader has stepped down.
+ * A kind of random schedule in which the store comes back with other contents: from a snapshot that
+ * names a former leader, or empty after an outage in which the leader has stepped down.
  *
  * @param empty whether it has lost all keys
  * @param excusesAgents whether writes may be lost, and a snapshot may give two primaries

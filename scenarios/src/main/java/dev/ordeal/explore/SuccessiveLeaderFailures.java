@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A replica may fall behind; then successive leaders fail, so that in the end a node with old
- * information may have to become the leader.
+ * A kind of random schedule in which a replica may fall behind; then successive leaders fail, so
+ * that in the end a node with old information may have to become the leader.
  */
 final class SuccessiveLeaderFailures implements ScheduleKind {
   private static final int MOST_FAILURES = 3;

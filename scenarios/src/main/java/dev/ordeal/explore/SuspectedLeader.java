@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The leader is alive, but falls silent for its standbys and is slow to reach the store, or cannot.
- * Further faults hit the voters during the ballot, and the silence may end before it does.
+ * A kind of random schedule in which the leader is alive, but falls silent for its standbys and is
+ * slow to reach the store, or cannot. Further faults hit the voters during the ballot, and the
+ * silence may end before it does.
  *
  * @param lateReplay whether replay lags, so that WAL receivers stop late
  */

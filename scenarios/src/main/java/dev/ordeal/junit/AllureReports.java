@@ -6,7 +6,7 @@ import dev.ordeal.trials.Trial;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Allure results from the run folder, after the run. */
+/** Writes an Allure result for each scenario that is run as a JUnit test. */
 public final class AllureReports {
   private AllureReports() {}
 

@@ -3,7 +3,10 @@ package dev.ordeal.junit;
 import java.lang.management.ManagementFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
-/** With too few threads for virtual ones, a burst of logins delays the sensors. */
+/**
+ * Raises the number of carrier threads in a JUnit process that runs scenarios in containers. With
+ * too few threads for virtual ones, a burst of logins delays the sensors.
+ */
 final class CarrierThreads {
   /** As in the launcher. */
   private static final int LEAST = 8;

@@ -9,7 +9,7 @@ import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.live.application.InProcessCalls;
 import java.nio.file.Path;
 
-/** A preparation that starts a test's own code as the application. */
+/** Starts a JUnit test's own code as the application of a run, once the environment is prepared. */
 record SuppliedApplication(ScenarioEngine.Preparation preparation, Application.Starter starter)
     implements ScenarioEngine.Preparation {
   /**

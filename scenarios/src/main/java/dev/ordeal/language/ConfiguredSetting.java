@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A setting that is in effect at some time of a run, in lower case.
+ * A setting of the agent or of PostgreSQL that a scenario has in effect at some time, in lower
+ * case.
  *
  * @param path its keys in the dynamic configuration, joined by dots
  */

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The faults of the steps before a given one that can be healed, with the targets of the latest
- * fault of each type. An invalid step counts by its verb; one with an unknown verb may have been
- * any fault.
+ * Tracks the faults of earlier steps while a scenario is validated, so that a later step can heal
+ * them or refer to their targets. An invalid step counts by its verb; one with an unknown verb may
+ * have been any fault.
  */
 final class EarlierFaults {
   /** The targets of each fault; empty if they could not be read. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A fault on links needs at least one link between its two ends. */
+/** Checks that a network fault in a scenario has at least one link between its two ends. */
 final class LinkRules {
   private static final String ALL_LINKS =
       "links exist from nodes to nodes and the store, between store members, from the proxy to"

@@ -6,7 +6,10 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import java.util.List;
 
-/** Stands for a promise that the environment's route does not let Ordeal judge. */
+/**
+ * Replaces the check of a promise that cannot be judged with the environment's route, and gives the
+ * reason.
+ */
 public record NotJudged(String promise, String bound, String reason) implements Check {
   @Override
   public Verdict judge(Run run) {

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A valid scenario.
+ * A scenario file after reading and validation: an environment, a workload, the steps and the
+ * promises.
  *
  * @param text the unchanged text of the file, for the run folder
  * @param about a description of the case and what it shows; may be empty

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Semantic rules for scenarios. */
+/** Checks the rules for a scenario that its syntax cannot express. */
 final class ScenarioRules {
   /**
    * Client sessions among the 200 connections that a server accepts by default. The rest is for its

@@ -10,7 +10,7 @@ import dev.ordeal.yaml.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A sensor that is switched off must be one that samples the given target. */
+/** Checks that a step which switches a sensor off names a target that this sensor samples. */
 final class SensorOffRule {
   private SensorOffRule() {}
 

@@ -12,7 +12,10 @@ import dev.ordeal.yaml.Values;
 import java.time.Duration;
 import java.util.Optional;
 
-/** {@code slow-disk: { node: leader, fsync: 20ms }}, or {@code member} for one of the store too. */
+/**
+ * The syntax of the step {@code slow-disk: { node: leader, fsync: 20ms }}, which takes {@code
+ * member} for one of the store too.
+ */
 final class SlowDiskSyntax {
   private static final Field<Target> NODE =
       Field.optional("node", TargetSyntax.TARGET, "The affected node.");

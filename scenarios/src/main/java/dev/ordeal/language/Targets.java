@@ -2,7 +2,7 @@ package dev.ordeal.language;
 
 import java.util.List;
 
-/** The targets of an action. */
+/** Lists the targets that the action of a step names. */
 final class Targets {
   private Targets() {}
 

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The desktop of the user, if the command was typed on one. */
+/** Opens files on the user's desktop, if the command was typed on one. */
 public final class Desktop {
   private Desktop() {}
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The properties of the terminal. */
+/** Tells whether the output goes to a terminal, and what that can do. */
 public final class Terminal {
   private static final int DEFAULT_WIDTH = 120;
   private static final int LEAST_WIDTH = 40;

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The disk has no room for Ordeal's output. This ends a whole series, since no further trial could
- * be recorded, and it says nothing about the environment.
+ * Thrown when the disk has no room for Ordeal's output. This ends a whole series, since no further
+ * trial could be recorded, and it says nothing about the environment.
  */
 public final class FullDisk extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -7,9 +7,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps an error in writing the evidence from the tasks of a run. A client or a sensor would end by
- * it unnoticed, and the engine would not get to heal the faults. After the first error nothing more
- * is written, so that the evidence is cut off and has no holes.
+ * A recorder that aborts the run if the evidence cannot be written, instead of throwing the error
+ * into the task that records. A client or a sensor would end by it unnoticed, and the engine would
+ * not get to heal the faults. After the first error nothing more is written, so that the evidence
+ * is cut off and has no holes.
  */
 final class GuardedRecorder implements Recorder {
   private final Recorder evidence;

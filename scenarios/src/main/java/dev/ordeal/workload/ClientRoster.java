@@ -7,7 +7,10 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Creates identities of one kind and tracks the current identities of the regular clients. */
+/**
+ * Assigns the names under which the clients of one kind appear in the evidence, and tracks the
+ * current ones of the regular clients.
+ */
 final class ClientRoster {
   private final String kind;
   private final AtomicInteger last = new AtomicInteger();

@@ -8,7 +8,8 @@ import dev.ordeal.workload.OperationLog.Request;
 import java.time.Duration;
 
 /**
- * One operation, due at {@code dueNs}.
+ * An operation of the workload that is scheduled for {@code dueNs} and waits for a client to send
+ * it.
  *
  * @param plan creates the request for the client that takes the operation
  * @param call sends the request

@@ -9,9 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Reads, writes and compare-and-sets on the registers in turn. Every value is written only once in
- * a run, so that a read identifies the write it saw. A compare-and-set expects the last value seen,
- * so that many succeed.
+ * Generates the operations for the check of linearizability: reads, writes and compare-and-sets on
+ * the registers in turn. Every value is written only once in a run, so that a read identifies the
+ * write it saw. A compare-and-set expects the last value seen, so that many succeed.
  */
 final class Registers implements OperationStream.Source {
   private static final double READS = 0.5;

@@ -3,7 +3,8 @@ package dev.ordeal.pages.run;
 import java.awt.Color;
 
 /**
- * How the picture shows a state; colour-blind readers can tell the colours apart.
+ * The colours and the legend of one state in the timeline picture; colour-blind readers can tell
+ * the colours apart.
  *
  * @param legend its meaning; blank for states whose bars have their own label
  */

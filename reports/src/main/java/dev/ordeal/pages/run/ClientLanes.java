@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What clients saw, as lanes of the picture; the page draws the same as rates and phases that can
- * be zoomed.
+ * Builds the lanes of the timeline picture that show what the clients saw; the page draws the same
+ * as rates and phases that can be zoomed.
  */
 final class ClientLanes {
   private ClientLanes() {}

@@ -7,7 +7,10 @@ import dev.ordeal.promises.Promises;
 import dev.ordeal.safety.RunSafety;
 import dev.ordeal.world.DurationText;
 
-/** A judged figure beside its bound, above all that of the worst broken promise. */
+/**
+ * Renders a measured figure beside its promised bound as HTML, above all that of the worst broken
+ * promise.
+ */
 final class JudgedFigure {
   private JudgedFigure() {}
 

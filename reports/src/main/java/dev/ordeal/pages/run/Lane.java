@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A part of the environment over time.
+ * One horizontal band of a run's timeline chart, with the states of a part of the environment over
+ * time.
  *
  * @param rows states that can be in force at the same time are in separate rows
  */

@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The lanes of a run below those of its clients: faults, proxies, nodes, store. */
+/**
+ * Builds the lanes of a run's timeline below those of its clients: faults, proxies, nodes, store.
+ */
 final class Lanes {
   /** Members of the store are polled rarely while nothing happens. */
   private static final long STORE_GAP_NS = 4_000_000_000L;

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The events of a run that readers follow; samples count only where they show a change. */
+/**
+ * Selects the events that the page of a run lists below its timeline; samples count only where they
+ * show a change.
+ */
 final class Moments {
   /** Clients fail by the thousand; their failures are counted in intervals of this length. */
   private static final long INTERVAL_NS = 1_000_000_000;

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How long writes were out against what was promised, as a figure and a bar of its phases. */
+/**
+ * Renders the outage on a run's page: its length against the promised limit, and a bar of its
+ * phases.
+ */
 final class OutageBlock {
   private OutageBlock() {}
 

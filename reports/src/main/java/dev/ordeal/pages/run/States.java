@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Joins successive samples of the same state. A state lasts until the request that found another
- * one; without samples for long, the state is unknown.
+ * Turns the samples of a sensor into the bars of the timeline, by joining successive samples of the
+ * same state. A state lasts until the request that found another one; without samples for long, the
+ * state is unknown.
  */
 final class States {
   /** As for the checks, a sensor may be silent for so long. */

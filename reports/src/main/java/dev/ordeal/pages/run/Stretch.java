@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 
 /**
- * A time in which a part of the environment stayed in one state.
+ * One bar of the timeline: an interval in which a part of the environment stayed in one state.
  *
  * @param from in seconds since the start of the run, as {@code to}
  * @param kind the state, for its style

@@ -25,7 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the script of the page draws. All times are in seconds since the start of the run.
+ * The data from which the script in a run's page draws the timeline. All times are in seconds since
+ * the start of the run.
  *
  * @param view the part that readers see first: from shortly before the first fault to shortly after
  *     the outage and what broke a promise

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 
 /**
- * An event, or a line of a log.
+ * An event or a log line in the list below a run's timeline.
  *
  * @param at in seconds since the start of the run
  * @param source the part of the environment that it is about, or whose log it is

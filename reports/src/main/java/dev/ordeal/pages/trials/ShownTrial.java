@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One trial on the page.
+ * One trial as the overview page of many trials shows it.
  *
  * @param page where its own page is, relative to this one; empty if its run folder was not kept
  * @param measured the figure that is drawn, followed by its parts if there are any, such as the

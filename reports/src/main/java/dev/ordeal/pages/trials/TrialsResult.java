@@ -5,7 +5,7 @@ import dev.ordeal.safety.SafetyFinding;
 import java.util.List;
 
 /**
- * What many trials show together.
+ * The overall result at the top of the overview page of many trials.
  *
  * @param outcome decides the colour of the title
  * @param title one sentence

@@ -3,7 +3,10 @@ package dev.ordeal.assess.advice;
 import java.util.List;
 import java.util.Locale;
 
-/** One known weakness. Its name in results is that of its class. */
+/**
+ * A rule by which {@code assess} recognizes one known weakness of a cluster and recommends a
+ * change. Its name in results is that of its class.
+ */
 public interface AdviceRule {
   static List<AdviceRule> all() {
     return List.of(

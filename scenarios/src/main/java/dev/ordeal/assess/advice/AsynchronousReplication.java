@@ -4,7 +4,10 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.promises.Capability;
 
-/** A lagging replica is promoted without the last commits. */
+/**
+ * Advises synchronous replication if acknowledged writes were lost. A lagging replica is promoted
+ * without the last commits.
+ */
 final class AsynchronousReplication implements AdviceRule {
   @Override
   public boolean explains(Finding finding, Situation situation) {

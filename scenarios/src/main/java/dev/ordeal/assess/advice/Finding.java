@@ -6,7 +6,7 @@ import dev.ordeal.assess.failures.StandardFailure;
 import java.util.Comparator;
 import java.util.List;
 
-/** A harm in one failure. */
+/** A kind of harm that an assessment observed under one of its failures. */
 public record Finding(StandardFailure failure, Harm harm) {
   public static List<Finding> in(List<FailureResult> results) {
     return results.stream()

@@ -4,7 +4,10 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.input.Setting;
 import java.util.List;
 
-/** Synchronous mode protects only commits that wait. */
+/**
+ * Advises against a {@code synchronous_commit} that does not wait for a standby. Synchronous mode
+ * protects only commits that wait.
+ */
 final class LocalCommits implements AdviceRule {
   private static final String PARAMETER = "postgresql.parameters.synchronous_commit";
 

@@ -5,8 +5,8 @@ import dev.ordeal.assess.input.Setting;
 import dev.ordeal.promises.Capability;
 
 /**
- * Advises the longest times whose worst case meets the RTO, or else the shortest that the agent
- * accepts.
+ * Advises a shorter {@code ttl} if a failover is too slow: the longest times whose worst case meets
+ * the RTO, or else the shortest that the agent accepts.
  */
 final class LongLease implements AdviceRule {
   static long shortest(Situation situation) {

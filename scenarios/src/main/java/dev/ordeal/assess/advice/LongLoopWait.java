@@ -5,7 +5,10 @@ import dev.ordeal.assess.failures.Timings;
 import dev.ordeal.assess.input.Setting;
 import java.util.List;
 
-/** Patroni notices a crash, and acts on it, once per cycle. */
+/**
+ * Advises a shorter {@code loop_wait} if writes resume too late. Patroni notices a crash, and acts
+ * on it, once per cycle.
+ */
 final class LongLoopWait implements AdviceRule {
   /** Short enough for two cycles, and for one cycle after the shortest lease. */
   static long advised(Situation situation) {

@@ -5,9 +5,9 @@ import dev.ordeal.assess.input.Setting;
 import java.util.List;
 
 /**
- * Clients that retry against a silent primary fill HAProxy's {@code maxconn}. HAProxy 3.0.11 never
- * frees a session that {@code shutdown-sessions} ends while it is still connecting, so the proxy
- * stays full after the failover.
+ * Advises a higher connection limit for HAProxy. Clients that retry against a silent primary fill
+ * HAProxy's {@code maxconn}. HAProxy 3.0.11 never frees a session that {@code shutdown-sessions}
+ * ends while it is still connecting, so the proxy stays full after the failover.
  */
 final class LowConnectionLimit implements AdviceRule {
   /** A few of the sessions end when the old primary returns. */

@@ -4,7 +4,10 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Setting;
 
-/** A leader that cannot renew its key steps down. */
+/**
+ * Advises {@code failsafe_mode} if an outage of the store stops writes. A leader that cannot renew
+ * its key steps down.
+ */
 final class NoFailsafeMode implements AdviceRule {
   @Override
   public boolean explains(Finding finding, Situation situation) {

@@ -3,7 +3,10 @@ package dev.ordeal.assess.advice;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.input.Setting;
 
-/** A former primary has WAL that its successor lacks. */
+/**
+ * Advises {@code use_pg_rewind} if a former primary does not rejoin. A former primary has WAL that
+ * its successor lacks.
+ */
 final class NoRewind implements AdviceRule {
   private static final String KEY = "postgresql.use_pg_rewind";
 

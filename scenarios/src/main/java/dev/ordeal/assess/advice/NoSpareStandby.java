@@ -5,7 +5,10 @@ import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.promises.Capability;
 
-/** Strict mode commits nothing without a standby. */
+/**
+ * Advises a further node if the loss of a standby stops writes. Strict mode commits nothing without
+ * a standby.
+ */
 final class NoSpareStandby implements AdviceRule {
   @Override
   public boolean explains(Finding finding, Situation situation) {

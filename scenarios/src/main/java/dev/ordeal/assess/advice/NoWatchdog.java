@@ -4,7 +4,10 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.promises.Capability;
 
-/** A container has no watchdog device, so this advice cannot be tried. */
+/**
+ * Advises a watchdog if a frozen agent leaves two primaries. A container has no watchdog device, so
+ * this advice cannot be tried.
+ */
 final class NoWatchdog implements AdviceRule {
   @Override
   public boolean explains(Finding finding, Situation situation) {

@@ -7,7 +7,10 @@ import dev.ordeal.promises.Capability;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commits wait for one named standby until its member key has expired. */
+/**
+ * Advises quorum commit if the loss of the synchronous standby stalls writes. Commits wait for one
+ * named standby until its member key has expired.
+ */
 final class OneSynchronousStandby implements AdviceRule {
   @Override
   public boolean explains(Finding finding, Situation situation) {

@@ -4,7 +4,10 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Setting;
 
-/** Every running server passes such a check. */
+/**
+ * Advises health checks that ask the agent, if HAProxy only checks a server's port, which every
+ * running server passes.
+ */
 final class PortChecks implements AdviceRule {
   @Override
   public boolean explains(Finding finding, Situation situation) {

@@ -3,7 +3,10 @@ package dev.ordeal.assess.advice;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.input.Setting;
 
-/** By default HAProxy only stops sending new connections to a server that is down. */
+/**
+ * Advises that HAProxy closes the sessions of a server that it marks down. By default HAProxy only
+ * stops sending new connections to a server that is down.
+ */
 final class SessionsLeftOpen implements AdviceRule {
   @Override
   public boolean explains(Finding finding, Situation situation) {

@@ -4,7 +4,10 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Setting;
 
-/** Clients have no other way to the nodes. */
+/**
+ * Advises a second proxy if the loss of the only one stops writes. Clients have no other way to the
+ * nodes.
+ */
 final class SingleProxy implements AdviceRule {
   @Override
   public boolean explains(Finding finding, Situation situation) {

@@ -4,7 +4,10 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Setting;
 
-/** No leader can be elected without the store. */
+/**
+ * Advises more members for a configuration store that has only one. No leader can be elected
+ * without the store.
+ */
 final class SingleStoreMember implements AdviceRule {
   @Override
   public boolean explains(Finding finding, Situation situation) {

@@ -10,7 +10,8 @@ import dev.ordeal.promises.Capability;
 import java.util.List;
 
 /**
- * What the rules know about the assessed cluster.
+ * The input of the advice rules: the assessed cluster, the results of its runs, and the recovery
+ * objective.
  *
  * @param results of its runs; at least one
  */

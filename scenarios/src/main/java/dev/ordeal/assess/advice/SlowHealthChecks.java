@@ -4,7 +4,10 @@ import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.failures.Timings;
 import dev.ordeal.assess.input.Setting;
 
-/** Only the way up is shortened, so a server is marked down no sooner than before. */
+/**
+ * Advises faster health checks if HAProxy takes long to find a new primary. Only the way up is
+ * shortened, so a server is marked down no sooner than before.
+ */
 final class SlowHealthChecks implements AdviceRule {
   static final double ADVISED_RISE = 1;
 

@@ -4,7 +4,10 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.promises.Capability;
 
-/** Patroni keeps the leader key for as long as its server answers. */
+/**
+ * Advises monitoring of free space if a full disk stops writes without a failover. Patroni keeps
+ * the leader key for as long as its server answers.
+ */
 final class UnwatchedDiskSpace implements AdviceRule {
   @Override
   public boolean explains(Finding finding, Situation situation) {

@@ -12,7 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A cause with the harms that it explains, the worst first.
+ * A weakness that an assessment reports: a cause with the harms that it explains, the worst first,
+ * and the advice against it.
  *
  * @param rule {@value #UNEXPLAINED} if no rule knows the cause
  * @param diff applies after those of all worse weaknesses

@@ -3,7 +3,7 @@ package dev.ordeal.assess.failures;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.ordeal.yaml.Scalars;
 
-/** What can go wrong in a failure, the worst first. */
+/** The kinds of harm that an assessment can observe under a failure, the worst first. */
 public enum Harm {
   LOST_WRITES("acknowledged writes are lost"),
   MISROUTED("writes reach a read-only server"),

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the user has to meet, in seconds.
+ * The RTO and RPO against which a cluster is assessed, in seconds.
  *
  * @param rto the longest time without writes
  * @param rpo the longest time whose acknowledged writes may be lost

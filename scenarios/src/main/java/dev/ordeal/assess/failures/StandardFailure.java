@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.ordeal.yaml.Scalars;
 import java.util.List;
 
-/** The failures of an assessment, the most telling first. Each has a template of its name. */
+/**
+ * The failures to which {@code assess} subjects a cluster, the most telling first. Each has a
+ * template of its name.
+ */
 public enum StandardFailure {
   POWER_LOSS("the primary loses power"),
   LAGGING_REPLICATION("replication lags, then the primary loses power"),

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The user's files with other settings, in memory. */
+/** The user's configuration files with the advised settings applied, in memory and as a diff. */
 public final class Patch {
   private static final Pattern SECRET =
       Pattern.compile("(?i)((?:password|token)[\"']?\\s*[:=]\\s*)('[^']*'|\"[^\"]*\"|[^\\s,}]+)");

@@ -5,7 +5,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A new value for one setting.
+ * A new value that an assessment advises for one setting.
  *
  * @param name in {@code place}; nested keys are joined by dots
  * @param environmentKey the same setting in an environment file

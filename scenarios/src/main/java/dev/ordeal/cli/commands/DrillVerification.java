@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What {@code verify} does with a drill record whose own signature is valid. */
+/** Checks a signed drill record for {@code verify}, once its signature was found valid. */
 record DrillVerification(Path file, SignedDrillRecord signed) {
   /**
    * @param key the signer's, as a file or fingerprint

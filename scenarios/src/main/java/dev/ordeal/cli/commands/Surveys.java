@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Observes Compose projects for the command line. */
+/** Starts a copy of a Compose project to discover its cluster, and prints what was found. */
 final class Surveys {
   private Surveys() {}
 

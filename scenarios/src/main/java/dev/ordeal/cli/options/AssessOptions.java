@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What {@code assess} runs, and by what it judges. */
+/** The options of {@code assess} that select the failures and set the recovery objective. */
 public final class AssessOptions {
   private static final int QUICK = 4;
 

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A script of the installation that builds what is missing. When it takes long, the report on the
- * wait names the file with its output.
+ * Runs one of Ordeal's shell scripts that build a missing image or tool. When it takes long, the
+ * report on the wait names the file with its output.
  *
  * @param path absolute, or relative to the installation folder
  */

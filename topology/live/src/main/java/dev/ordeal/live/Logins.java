@@ -6,7 +6,8 @@ import dev.ordeal.live.sessions.JdbcConnector.Login;
 import java.util.Optional;
 
 /**
- * The logins of an environment.
+ * The credentials with which Ordeal logs in to the servers, the agents and the store of an
+ * environment.
  *
  * @param probes can read the servers' statistics and write to the workload's tables
  * @param superuser empty if it is unknown

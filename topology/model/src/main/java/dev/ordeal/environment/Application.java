@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Your code as the workload of a scenario. Ordeal calls it from many threads at the scenario's
- * rate, whether or not earlier calls have returned.
+ * The interface by which a user's own Java code serves as the workload of a scenario. Ordeal calls
+ * it from many threads at the scenario's rate, whether or not earlier calls have returned.
  */
 @SuppressWarnings("try")
 public interface Application extends AutoCloseable {

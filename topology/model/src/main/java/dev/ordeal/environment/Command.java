@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A user's command for one member.
+ * The SQL or shell script of a step {@code sql} or {@code exec}, to be run on one member.
  *
  * @param parts SQL statements, each in a transaction of its own; or the lines of a shell script
  * @param database for SQL; empty for that of the workload

@@ -5,7 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * How an application connects, through the same links as Ordeal's clients.
+ * The connection settings that a user's application gets, which lead through the same links as
+ * Ordeal's clients.
  *
  * @param writeHosts {@code address:port}, in order of preference
  * @param readHosts empty if the route has no port for reads

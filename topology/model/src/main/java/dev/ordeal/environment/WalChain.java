@@ -9,9 +9,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The archived files that the recovery of a backup from before all promotions needs to reach a
- * segment of 16 MB. Recovery asks for one history file after another, follows the last one before
- * the first that is missing, and ends without an error where that timeline ends.
+ * Computes which WAL segments and history files an archive needs so that a backup from before all
+ * promotions can be recovered up to a given segment of 16 MB. Recovery asks for one history file
+ * after another, follows the last one before the first that is missing, and ends without an error
+ * where that timeline ends.
  *
  * @param history the primary's history file of that segment's timeline
  */

@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The operations of process faults on any component.
+ * How a simulated component is killed, paused, stopped and started, so that process faults can
+ * treat all components alike.
  *
  * @param stop stops it gracefully, and then runs its argument
  * @param start empty if the agent starts it again, so that there is nothing to heal

@@ -11,7 +11,10 @@ import dev.ordeal.simulation.network.HostPresence;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The simulated servers as the start of an environment with a user's proxy reaches them. */
+/**
+ * Answers, for the simulated servers, the queries that {@link ObservedStart} makes while an
+ * environment with a user's proxy starts.
+ */
 record SimulatedServers(SimulatedCluster cluster, Probes probes) implements ObservedStart.Servers {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 

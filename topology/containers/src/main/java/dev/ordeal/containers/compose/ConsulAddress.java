@@ -8,8 +8,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tells a Consul agent in a copy its address. By default Consul looks for a private one, and exits
- * since it does not count 198.18.0.0/15 as private.
+ * Sets the address that a Consul agent advertises in the copy of a Compose project. By default
+ * Consul looks for a private one, and exits since it does not count 198.18.0.0/15 as private.
  */
 final class ConsulAddress {
   private static final Pattern IMAGE = Pattern.compile("(.*/)?consul([:@][^/]*)?");

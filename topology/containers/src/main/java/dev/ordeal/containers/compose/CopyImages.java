@@ -13,9 +13,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The images of a copy. Those of the user are only run. Every {@code build} is repeated for each
- * copy, under a name of Ordeal's own: only the builder's cache knows whether an image is up to
- * date.
+ * Names and builds the images for the copy of a Compose project. Those of the user are only run.
+ * Every {@code build} is repeated for each copy, under a name of Ordeal's own: only the builder's
+ * cache knows whether an image is up to date.
  */
 final class CopyImages {
   private static final String SERVICE = "service:";

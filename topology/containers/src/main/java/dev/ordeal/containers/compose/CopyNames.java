@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** The names of the containers of a copy, and of the services that Ordeal adds to it. */
+/** The names of the containers of a Compose copy, and of the services that Ordeal adds to it. */
 final class CopyNames {
   private final String id;
   private final JsonNode original;

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Removes the parts of a copy. A part that cannot be removed does not keep the others.
+ * Removes the parts of a Compose copy. A part that cannot be removed does not keep the others.
  *
  * @param containers lists the containers of the copy that still exist
  * @param remove removes one of them

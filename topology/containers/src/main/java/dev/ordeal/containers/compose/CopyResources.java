@@ -17,7 +17,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the container engine has for a copy of {@code compose}. */
+/**
+ * Asks the container engine which images, volumes and networks it has for the copy of a Compose
+ * project.
+ */
 record CopyResources(ContainerEngine engine, ComposePlan compose, JsonNode model)
     implements CopyRequirements.Resources {
   private static final Duration PULL_LIMIT = Duration.ofMinutes(30);

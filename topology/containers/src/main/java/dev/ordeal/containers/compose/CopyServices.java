@@ -23,8 +23,8 @@ import java.util.logging.Logger;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The services that a copy runs. One that cannot be copied, built or started is omitted, unless a
- * member needs it.
+ * Decides which services of a Compose project its copy runs, and provides their images. One that
+ * cannot be copied, built or started is omitted, unless a member needs it.
  */
 final class CopyServices {
   private static final Logger LOG = Logger.getLogger(CopyServices.class.getName());

@@ -13,9 +13,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Defines the services that Ordeal adds to a copy. A helper owns the network namespace of each
- * service, which thereby outlives every restart, with its address, its firewall and the rules that
- * send connections through links. Another shares a node's process namespace, so that single
+ * Defines the services that Ordeal adds to a Compose copy. A helper owns the network namespace of
+ * each service, which thereby outlives every restart, with its address, its firewall and the rules
+ * that send connections through links. Another shares a node's process namespace, so that single
  * processes can be found and signalled whatever the image contains.
  *
  * @param original what the allow-list leaves of the project

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Drops every packet in a member's network namespace, which outlives the member.
+ * Disconnects a member for a power loss by dropping every packet in its network namespace, which
+ * outlives the member.
  *
  * @param owner the container that has the namespace
  */

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells whether a cut separates a member from everything else, and so from the services that have
- * no links.
+ * Tells whether a network cut isolates a member completely, so that it must also lose the services
+ * to which it has no links.
  *
  * @param links all links of the copy
  * @param cut the flows of one cut

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Starts the created containers of a copy's services.
+ * Starts the created containers of a Compose copy's services.
  *
  * @param up for services whose start needs Compose
  */

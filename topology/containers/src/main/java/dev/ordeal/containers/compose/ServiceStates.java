@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Asks the engine for the state of each service of a copy.
+ * Asks the engine for the state of each service of a Compose copy.
  *
  * @param original the user's project in Compose's normalized form
  */

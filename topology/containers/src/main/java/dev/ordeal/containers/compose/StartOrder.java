@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Decides when each service of a copy starts, by the rules of {@code depends_on}. Unlike Compose it
- * goes on without a service that cannot start, unless a member needs it.
+ * Decides when each service of a Compose copy starts, by the rules of {@code depends_on}. Unlike
+ * Compose it goes on without a service that cannot start, unless a member needs it.
  */
 final class StartOrder {
   private final Dependencies dependencies;

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Detects and describes the services whose exit prevents the start of a copy. */
+/** Detects and describes the services whose exit prevents the start of a Compose copy. */
 final class StartWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration LOG_LIMIT = Duration.ofSeconds(5);

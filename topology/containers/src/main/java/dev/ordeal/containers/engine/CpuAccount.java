@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The CPU time of each part during a run. A container's counter ends with it, so all are read every
- * second; the last second before a kill may be missing.
+ * Records the CPU time that each container uses during a run. A container's counter ends with it,
+ * so all are read every second; the last second before a kill may be missing.
  */
 public final class CpuAccount implements AutoCloseable {
   public static final String FILE = "cpu-time.tsv";

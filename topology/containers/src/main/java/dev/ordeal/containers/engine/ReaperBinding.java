@@ -25,8 +25,9 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 
 /**
- * Publishes the reaper's port on loopback only. The engine's default is every address of the
- * machine. The reaper also gets a token, without which no client can have containers removed.
+ * Publishes the port of the reaper, Testcontainers' cleanup container, on loopback only. The
+ * engine's default is every address of the machine. The reaper also gets a token, without which no
+ * client can have containers removed.
  *
  * <p>Inside a container Testcontainers connects to the gateway of the engine's bridge. On the
  * engine's own network a {@link ReaperRelay} listens there; from any other network the port has to

@@ -10,9 +10,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Passes Testcontainers' connections on to the reaper's own address. Testcontainers knows only
- * published ports, and in a container it calls them at the gateway of the engine's bridge, where
- * Docker Desktop and rootless engines cannot publish any.
+ * Forwards Testcontainers' connections to the reaper, its cleanup container, at the reaper's own
+ * address. Testcontainers knows only published ports, and in a container it calls them at the
+ * gateway of the engine's bridge, where Docker Desktop and rootless engines cannot publish any.
  *
  * <p>The relay ends with this process, so that the reaper sees the connection close as usual.
  */

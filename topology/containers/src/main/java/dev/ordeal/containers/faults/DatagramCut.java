@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Extends a cut to what the links of a copy do not carry: UDP, and traffic with services that are
- * no members.
+ * Extends a network cut in the copy of a Compose project to traffic that does not pass Toxiproxy:
+ * UDP, and traffic with services that are not members.
  */
 record DatagramCut(FaultContext context, String holder, List<Cut.Flow> flows) {
   private interface Change {

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Changes the hosts files of members, which the engine regenerates at a restart. */
+/**
+ * Injects DNS faults by changing the hosts files of members, which the engine regenerates at a
+ * restart.
+ */
 final class NameFaults {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 

@@ -5,8 +5,9 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Connects a member's machine with every network. A machine that loses its power falls silent at
- * once, whereas a kernel tells the peers of a killed process that it has ended.
+ * Disconnects a member's machine from all networks and reconnects it, to imitate a power loss. A
+ * machine that loses its power falls silent at once, whereas a kernel tells the peers of a killed
+ * process that it has ended.
  */
 public interface NetworkPlug {
   /** For containers whose network ends with them. */

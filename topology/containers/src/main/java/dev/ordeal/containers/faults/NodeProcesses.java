@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** The processes of a node of Ordeal's own images, whose scripts know them. */
+/**
+ * Finds and signals the agent, server and guardian in a node of Ordeal's own images, by the scripts
+ * of these images.
+ */
 public record NodeProcesses(MemberContainer node) implements Processes {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String USER = "postgres";

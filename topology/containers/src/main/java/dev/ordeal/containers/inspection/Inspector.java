@@ -22,8 +22,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * Inspects the services of a copy through the engine's API. The first look at a service starts a
- * helper container, which {@link #close} removes; each further look takes one command in it.
+ * Inspects the services of a Compose copy through the engine's API. The first look at a service
+ * starts a helper container, which {@link #close} removes; each further look takes one command in
+ * it.
  */
 public final class Inspector implements AutoCloseable {
   /** The label of containers that are not the user's services; its value is their purpose. */

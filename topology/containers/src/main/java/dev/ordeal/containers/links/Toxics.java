@@ -13,9 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The toxics of one fault. Removal can block: Toxiproxy first writes each chunk that it still
- * holds, for at most five seconds, to a receiver that may no longer read. So each removal has a
- * limit, after which the toxic's connections are closed.
+ * Adds and removes the Toxiproxy toxics, such as latency, that make up one fault. Removal can
+ * block: Toxiproxy first writes each chunk that it still holds, for at most five seconds, to a
+ * receiver that may no longer read. So each removal has a limit, after which the toxic's
+ * connections are closed.
  */
 public final class Toxics {
   private static final Duration ADD_LIMIT = Duration.ofSeconds(30);

@@ -22,7 +22,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a start asks of the members at their containers' own addresses. */
+/**
+ * The direct queries to the servers, bypassing the links, that the start of an environment in
+ * containers needs.
+ */
 record DirectServers(EnvironmentPlan plan, Addresses addresses, EnvironmentClients clients)
     implements ObservedStart.Servers {
   private static final Duration LIMIT = Duration.ofSeconds(5);

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Lets followers wait for a port that a new leader opens only after its election. They usually
- * connect a moment too early, and retry when they are refused. Toxiproxy would accept the
- * connection and close it, which makes them abandon the election. So such links refuse connections
- * for 150 ms after a first attempt.
+ * Keeps Toxiproxy from disturbing a store's election, by letting followers wait for a port that a
+ * new leader opens only afterwards. They usually connect a moment too early, and retry when they
+ * are refused. Toxiproxy would accept the connection and close it, which makes them abandon the
+ * election. So such links refuse connections for 150 ms after a first attempt.
  */
 public final class LateListeners {
   private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads one server's data as the superuser. */
+/** Reads the contents of one server as the superuser, for the audit of its integrity. */
 record StoredData(Endpoint server, Login login) {
   static final Duration LIMIT = Duration.ofMinutes(30);
 

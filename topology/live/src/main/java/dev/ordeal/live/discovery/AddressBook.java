@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which service of a copy has which address. */
+/** Which service of a Compose copy has which address. */
 final class AddressBook {
   private final Map<String, String> assigned = new HashMap<>();
   private final Map<String, String> virtual = new HashMap<>();

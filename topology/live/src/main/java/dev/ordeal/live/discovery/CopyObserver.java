@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Takes looks at all services of a copy. */
+/**
+ * Takes snapshots of what all services in the copy of a Compose project are running, to discover
+ * its cluster.
+ */
 final class CopyObserver {
   private final SurveyedServices copy;
   private final SurveyLogins logins;

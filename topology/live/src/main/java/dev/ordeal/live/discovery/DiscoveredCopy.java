@@ -25,8 +25,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What a run knows about a copy: what the environment file says, and otherwise what the running
- * services do.
+ * The settings with which a run probes the copy of a Compose project: those of the environment
+ * file, and otherwise those discovered in the running services.
  *
  * @param runsPatroni whether the agents are Patroni itself
  * @param restTls for the REST APIs that use TLS

@@ -1,7 +1,7 @@
 package dev.ordeal.live.discovery;
 
 /**
- * Why no session could be opened.
+ * Why discovery could not open a database session at a port.
  *
  * @param message that of the server or the driver
  * @param refused whether every known login was refused; otherwise the server was not available

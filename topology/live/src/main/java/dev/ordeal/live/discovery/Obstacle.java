@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A reason why a survey cannot end yet.
+ * A reason why the discovery of a cluster cannot finish yet, such as a service that is still
+ * starting.
  *
  * @param reason identifies it from one look to the next
  * @param patience how long it may last

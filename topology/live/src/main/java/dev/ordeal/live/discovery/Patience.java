@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Measures for how long obstacles have lasted without interruption. */
+/**
+ * Measures how long each {@link Obstacle} to the discovery of a cluster has lasted, to decide
+ * whether to wait on or give up.
+ */
 final class Patience {
   private final Map<String, Duration> firstSeen = new HashMap<>();
 

@@ -17,8 +17,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Asks a port of a copy which protocol it speaks. An unknown program gets nothing but the eight
- * bytes with which a client of PostgreSQL asks for TLS.
+ * Asks a port of a Compose copy which protocol it speaks. An unknown program gets nothing but the
+ * eight bytes with which a client of PostgreSQL asks for TLS.
  */
 record PortProbe(Endpoint endpoint) {
   private static final Duration LIMIT = Duration.ofSeconds(1);

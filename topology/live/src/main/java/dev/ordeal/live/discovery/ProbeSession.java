@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 
-/** A session in which a survey asks its questions, in SQL that every pooler passes on. */
+/** A database session in which discovery queries a server, in SQL that every pooler passes on. */
 final class ProbeSession implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 

@@ -3,7 +3,8 @@ package dev.ordeal.live.discovery;
 import java.util.Optional;
 
 /**
- * A way through a proxy or pooler.
+ * A port of a proxy or pooler in a Compose project, with the database that clients must ask for
+ * there.
  *
  * @param database the name that clients must ask for; empty for any
  */

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Opens sessions through the proxies of a copy to see where they land. The sessions of a port stay
- * open until the last has landed, since a balancer may count connections.
+ * Opens sessions through the proxies of a Compose copy to see where they land. The sessions of a
+ * port stay open until the last has landed, since a balancer may count connections.
  */
 final class RouteSampler {
 

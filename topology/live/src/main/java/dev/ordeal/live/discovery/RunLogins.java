@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the two logins that a run needs in a starting copy: a superuser at the nodes, and one for
- * the clients where they enter the route. Those of the environment file are only verified.
+ * Finds the two logins that a run needs in a starting Compose copy: a superuser at the nodes, and
+ * one for the clients where they enter the route. Those of the environment file are only verified.
  */
 final class RunLogins {
   /** The workload's tables get a schema of their own. */

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sessions that were open at the same time at a {@link ProxyPort}.
+ * Test sessions that were open at the same time at a {@link ProxyPort}, which show where that port
+ * leads.
  *
  * @param failure why the next session could not be opened, if that ended the sample
  * @param connections where the proxy was connected to meanwhile; only known for a proxy without a

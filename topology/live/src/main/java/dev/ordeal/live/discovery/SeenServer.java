@@ -3,7 +3,7 @@ package dev.ordeal.live.discovery;
 import java.util.Optional;
 
 /**
- * A running postmaster.
+ * What discovery has observed of a running PostgreSQL server.
  *
  * @param port empty while other services cannot reach it, as during the initialization of an image
  * @param systemIdentifier empty if its control file could not be read

@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What one look at a service has shown. Programs, ports and connections include those of services
- * that share its network namespace.
+ * A snapshot of one Compose service during discovery: its programs, ports and connections.
+ * Programs, ports and connections include those of services that share its network namespace.
  *
  * @param programs of its processes
  * @param scripted the {@link ClusterPrograms} that its running shell scripts contain as commands;

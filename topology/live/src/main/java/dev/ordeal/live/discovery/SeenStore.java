@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A process of ZooKeeper or Consul.
+ * What discovery has observed of a running ZooKeeper or Consul.
  *
  * @param isServer whether it votes; otherwise it only passes requests on
  * @param ports the known ones, by the port that {@code kind} has for the same purpose

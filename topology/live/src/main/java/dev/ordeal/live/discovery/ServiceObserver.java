@@ -20,7 +20,10 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Observes one service. It remembers what does not change while the same processes run. */
+/**
+ * Observes the programs, ports and connections of one Compose service during discovery. It
+ * remembers what does not change while the same processes run.
+ */
 final class ServiceObserver {
   private static final List<String> SHELLS = List.of("sh", "bash", "dash", "ash");
 

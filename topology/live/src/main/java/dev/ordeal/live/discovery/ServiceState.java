@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.SortedSet;
 
 /**
- * A service of a copy as the container engine reports it.
+ * A service of a Compose copy as the container engine reports it.
  *
  * @param exitCode of its last exit; empty if the engine reports none
  * @param restarts how often the engine has started it again

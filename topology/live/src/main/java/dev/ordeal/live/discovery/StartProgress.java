@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Decides after each look at a copy whether its survey goes on, fails, or has its result. */
+/**
+ * Decides after each snapshot of a starting Compose project whether the discovery of its cluster
+ * goes on, fails, or has its result.
+ */
 final class StartProgress {
   private final Patience startup = new Patience();
   private final Patience health = new Patience();

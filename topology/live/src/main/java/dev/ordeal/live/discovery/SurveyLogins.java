@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a login for each port of a copy. It first tries those that the user has given or that have
- * worked elsewhere, because reading the others from the services takes many calls to the engine.
+ * Finds a database login for each port of a Compose project during discovery. It first tries those
+ * that the user has given or that have worked elsewhere, because reading the others from the
+ * services takes many calls to the engine.
  */
 final class SurveyLogins {
   /** See {@link LoginSearch#find(List, List)}. */

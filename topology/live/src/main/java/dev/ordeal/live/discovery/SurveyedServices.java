@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The services that a {@link Survey} looks at. Each kind of environment that runs a user's own
- * servers implements this.
+ * Access to the running services in which a {@link Survey} discovers a cluster. Each kind of
+ * environment that runs a user's own servers implements this.
  */
 public interface SurveyedServices {
 

@@ -3,7 +3,10 @@ package dev.ordeal.live.existing;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** Tells refused logins apart. The driver has one code for a missing password and for no TLS. */
+/**
+ * Finds out why a server refused a login, so that the error message can give the right hint. The
+ * driver has one code for a missing password and for no TLS.
+ */
 final class LoginAdvice {
   private LoginAdvice() {}
 

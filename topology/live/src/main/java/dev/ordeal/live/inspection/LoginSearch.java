@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** Tries logins at a port of a copy, the best first, with and without TLS. */
+/** Tries logins at a port of a Compose copy, the best first, with and without TLS. */
 public final class LoginSearch {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 

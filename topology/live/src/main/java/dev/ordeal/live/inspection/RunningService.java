@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A service of a copy, seen from inside its container. Addresses, processes, sockets and
+ * A service of a Compose copy, seen from inside its container. Addresses, processes, sockets and
  * environments are those at the time of the inspection. Files and names are read when they are
  * first asked for, which takes one call to the engine and throws {@link
  * dev.ordeal.environment.EnvironmentFailed} if the container has ended.

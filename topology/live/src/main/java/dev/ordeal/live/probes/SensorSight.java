@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Which targets of sensors have ever given a usable answer. The silence of any other target says
- * nothing about its health.
+ * Remembers which members have ever given each sensor a usable answer. The silence of any other
+ * target says nothing about its health.
  */
 final class SensorSight {
   private final EnvironmentPlan plan;

@@ -5,7 +5,7 @@ import dev.ordeal.environment.running.SessionFailure;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Tells a budget which statements time out, and which are answered. */
+/** A session that reports its timeouts and its answers to a {@link ConnectionBudget}. */
 record BudgetedSession(Session session, ConnectionBudget budget) implements Session {
   private interface Call<T> {
     T run() throws SessionFailure;

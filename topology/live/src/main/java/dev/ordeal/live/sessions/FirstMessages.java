@@ -7,7 +7,10 @@ import java.util.Arrays;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
-/** What clients send first on a connection, for tests that need no whole client. */
+/**
+ * The opening bytes of PostgreSQL's protocol, HTTP, TLS and the PROXY protocol, for test
+ * connections that need no whole client.
+ */
 public final class FirstMessages {
   private static final int PROTOCOL_3 = 3 << 16;
 

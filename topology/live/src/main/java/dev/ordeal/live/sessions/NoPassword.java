@@ -5,7 +5,10 @@ import org.postgresql.plugin.AuthenticationRequestType;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.PSQLState;
 
-/** Ends a login for which no password is known, as libpq does. The driver loads it by its name. */
+/**
+ * A plugin of the JDBC driver that fails a login for which no password is known, as libpq does. The
+ * driver loads it by its name.
+ */
 public final class NoPassword implements AuthenticationPlugin {
   @Override
   public char[] getPassword(AuthenticationRequestType type) throws PSQLException {

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import javax.net.SocketFactory;
 
-/** A socket factory for the JDBC driver, which connects the sockets itself. */
+/** The base of socket factories for the JDBC driver, which asks only for unconnected sockets. */
 public abstract class UnconnectedSockets extends SocketFactory {
   @Override
   public final Socket createSocket(String host, int port) {

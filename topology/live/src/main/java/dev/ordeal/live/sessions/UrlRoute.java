@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** The way to a server that a URL describes. */
+/** Connects to the PostgreSQL server that a user's URL names. */
 public final class UrlRoute {
   private static final Map<String, String> DRIVER_NAMES =
       Map.of("channel_binding", "channelBinding", "sslnegotiation", "sslNegotiation");

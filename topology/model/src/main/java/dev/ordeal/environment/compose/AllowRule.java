@@ -11,7 +11,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Decides what a copy gets of one value in Compose's model. */
+/**
+ * A rule of the {@link AllowList}: keeps, changes or omits one value of a Compose project when it
+ * is copied.
+ */
 @FunctionalInterface
 interface AllowRule {
   /** Takes the value with everything in it. */

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Omits the mounts of a service whose source a copy must not get, and reports them. */
+/** Omits the mounts of a service whose source a Compose copy must not get, and reports them. */
 final class MountSources {
   private static final String EMPTY_FOLDER = "; the copy has an empty folder there";
 

@@ -10,7 +10,10 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** HAProxy's rules for one line: quotes, escape sequences, comments and environment variables. */
+/**
+ * Splits a line of {@code haproxy.cfg} into words by HAProxy's rules for quotes, escape sequences,
+ * comments and environment variables.
+ */
 final class HaproxyWords {
   private static final Pattern VARIABLE =
       Pattern.compile(

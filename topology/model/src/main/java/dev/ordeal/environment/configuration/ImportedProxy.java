@@ -16,7 +16,8 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A user's {@code haproxy.cfg} in an environment. Two are equal if file and overrides are.
+ * A user's {@code haproxy.cfg} after its import into an environment, with the keys that override
+ * it. Two are equal if file and overrides are.
  *
  * @param sha256 the hash of the file
  * @param model its settings, with the overrides applied

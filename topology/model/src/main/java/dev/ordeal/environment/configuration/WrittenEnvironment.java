@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What an environment file sets itself, beside the configuration files that it names. */
+/**
+ * Tells which keys an environment file sets itself, as opposed to those imported from the
+ * configuration files that it names.
+ */
 record WrittenEnvironment(LocatedNode.Mapping root) {
   /** Whether it has a value under keys with dots in between; mappings are merged instead. */
   boolean sets(String path) {

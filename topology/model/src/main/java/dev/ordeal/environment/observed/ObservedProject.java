@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A Compose project as its running copy showed it. Services have their names in the Compose file,
- * and none is in more than one of the lists. Contains no password.
+ * The cluster that was discovered in a running copy of a Compose project: its nodes, its store and
+ * the clients' route. Services have their names in the Compose file, and none is in more than one
+ * of the lists. Contains no password.
  *
  * @param nodes the services that run a server of the cluster; at least two
  * @param virtualAddress at which clients reach one of the entries for writes

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The plan of a proxy that runs a user's {@code haproxy.cfg}, and keys that override the file. */
+/**
+ * Builds the {@link ProxyPlan} for a user's {@code haproxy.cfg}, and applies the keys that override
+ * the file.
+ */
 final class ImportedProxyPlans {
   private final ProxyPlan given;
   private final SortedSet<String> keys;

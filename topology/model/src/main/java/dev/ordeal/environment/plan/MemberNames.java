@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
 
-/** The names of members. They are host names, while Compose allows more in those of services. */
+/**
+ * Reads and validates the names of members in an environment file. They are host names, while
+ * Compose allows more in those of services.
+ */
 public final class MemberNames {
   /** Leaves room for a suffix within the 63 characters of a name. */
   private static final int LONGEST = 52;

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Reads where the members of a copy listen: from {@code member-ports}, else from {@code ports},
- * else the usual ports.
+ * Reads where the members of a Compose copy listen: from {@code member-ports}, else from {@code
+ * ports}, else the usual ports.
  *
  * @param compose the section of that name
  * @param gateways those of the store

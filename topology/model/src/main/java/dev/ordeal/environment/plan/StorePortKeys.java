@@ -3,7 +3,7 @@ package dev.ordeal.environment.plan;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/** The keys for the ports of a store in the environment file of a copy. */
+/** The keys for the ports of a store in the environment file of a Compose copy. */
 public final class StorePortKeys {
   private StorePortKeys() {}
 

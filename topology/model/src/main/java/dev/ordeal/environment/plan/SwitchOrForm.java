@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
-/** The shape of a feature that is {@code off}, {@code on}, or a mapping with its settings. */
+/**
+ * Reads a YAML value that is {@code off}, {@code on}, or a mapping with the settings of a feature.
+ */
 final class SwitchOrForm {
   private SwitchOrForm() {}
 

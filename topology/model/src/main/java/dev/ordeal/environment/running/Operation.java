@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** An operation with its targets resolved. */
+/**
+ * An operator's request to the agents, such as a switchover, with its targets resolved to nodes.
+ */
 public sealed interface Operation {
   /** The name in the scenario language. */
   String yamlName();

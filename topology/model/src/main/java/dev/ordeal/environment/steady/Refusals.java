@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Ends a start that cannot succeed because a login or a right is missing. Such an error must last a
- * few seconds, since scripts may still be creating roles and databases.
+ * Aborts the start of an environment when a login or a privilege is missing. Such an error must
+ * last a few seconds, since scripts may still be creating roles and databases.
  */
 final class Refusals {
   private static final Duration PERSISTENCE = Duration.ofSeconds(5);

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Archives the files that a former primary has left, in the background. Not simulated: the delay of
- * its rejoin, and a lack of space.
+ * Simulates how the agent archives, in the background, the WAL files that a former primary has
+ * left. Not simulated: the delay of its rejoin, and a lack of space.
  */
 final class SimulatedBacklog {
   private static final Duration PAUSE = Duration.ofSeconds(1);

@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The queries of one server. A blocking query answers with the state, so all changes between two
- * queries appear as one. It stays at the server that accepted it, even if that leads no more.
+ * Serves the blocking queries, Consul's way to watch keys, at one simulated server. A blocking
+ * query answers with the state, so all changes between two queries appear as one. It stays at the
+ * server that accepted it, even if that leads no more.
  */
 final class BlockingQueries {
   private final ConsulServer server;

@@ -3,7 +3,7 @@ package dev.ordeal.simulation.consul;
 import dev.ordeal.agent.consul.ConsulApi.Operation;
 import java.util.List;
 
-/** The command of a log entry. */
+/** A command in the replicated log of the simulated Consul. */
 sealed interface ConsulCommand {
   record Transact(List<Operation> operations) implements ConsulCommand {}
 

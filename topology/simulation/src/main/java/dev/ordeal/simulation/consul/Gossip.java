@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What gossip tells client agents about the servers, without its messages. A server has failed if
- * it has been unreachable for several probe intervals, both directly and through every other server
- * or client agent; so one cut link between a node and a server goes unnoticed.
+ * Simulates the failure detection of Consul's gossip protocol, without its messages. A server has
+ * failed if it has been unreachable for several probe intervals, both directly and through every
+ * other server or client agent; so one cut link between a node and a server goes unnoticed.
  */
 final class Gossip {
   /** The probes until one hits the server and fails, and the shortest time of suspicion. */

@@ -6,8 +6,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * How servers and client agents hold a request during an election: for {@code rpc_hold_timeout}
- * they repeat it if there was no leader, and a read also if its connection was lost.
+ * Simulates how Consul's servers and client agents retry a request during an election: for {@code
+ * rpc_hold_timeout} they repeat it if there was no leader, and a read also if its connection was
+ * lost.
  */
 record Hold(SimulatedWorld world, OsProcess process, long nanos, RandomGenerator random) {
   private static final int JITTER_FRACTION = 16;

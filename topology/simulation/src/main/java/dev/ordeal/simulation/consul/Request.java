@@ -5,7 +5,7 @@ import dev.ordeal.agent.consul.ConsulApi.Operation;
 import java.time.Duration;
 import java.util.List;
 
-/** A remote procedure call to a server. */
+/** A remote procedure call to a simulated Consul server. */
 sealed interface Request {
   /**
    * Reads the keys below a prefix.

@@ -3,7 +3,7 @@ package dev.ordeal.simulation.consul;
 import java.time.Duration;
 
 /**
- * The settings of a session.
+ * The settings of a session in the simulated Consul.
  *
  * @param lockDelay how long its keys cannot be locked after its end
  */

@@ -4,7 +4,7 @@ import dev.ordeal.agent.etcd.EtcdMemberApi.Condition;
 import dev.ordeal.agent.etcd.EtcdMemberApi.Write;
 import java.util.List;
 
-/** The command of a Raft log entry. */
+/** A command in the replicated log of the simulated etcd. */
 sealed interface EntryCommand {
   record Transact(List<Condition> when, List<Write> then) implements EntryCommand {}
 

@@ -4,8 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The pages into which rows are inserted. Each writer fills its own page, so that writers fail one
- * after the other on a full disk, not all at once; a new writer starts with a half-full page.
+ * The heap pages of a simulated server, which decide when an insert needs more disk space. Each
+ * writer fills its own page, so that writers fail one after the other on a full disk, not all at
+ * once; a new writer starts with a half-full page.
  */
 final class Pages {
   private static final int ROWS = 100;

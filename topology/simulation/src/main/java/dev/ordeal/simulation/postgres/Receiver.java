@@ -1,6 +1,9 @@
 package dev.ordeal.simulation.postgres;
 
-/** What a commit can wait for: PostgreSQL tells replication clients apart by name alone. */
+/**
+ * A replication client whose confirmation a simulated commit can wait for; PostgreSQL tells them
+ * apart by name alone.
+ */
 interface Receiver {
   /** Its {@code application_name}. */
   String name();

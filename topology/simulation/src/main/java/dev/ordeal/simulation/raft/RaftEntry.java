@@ -3,7 +3,7 @@ package dev.ordeal.simulation.raft;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of the log.
+ * An entry of the Raft log of a simulated store.
  *
  * @param command null in the first entry of a term
  * @param request identifies the waiting request at the member that proposed the entry; 0 for none

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The probes' single requests to the members of any store.
+ * The base for the direct requests that probes send to the members of a simulated store.
  *
  * @param <M> a running member
  */

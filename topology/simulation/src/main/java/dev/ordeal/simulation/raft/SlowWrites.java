@@ -1,8 +1,8 @@
 package dev.ordeal.simulation.raft;
 
 /**
- * The log of a member on a slow disk. One fsync runs at a time, the next one takes along all that
- * was written meanwhile.
+ * Simulates the time that a store member's log takes to reach a slow disk. One fsync runs at a
+ * time, the next one takes along all that was written meanwhile.
  */
 final class SlowWrites {
   private long extraNanos;

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * What a member does for its clients under one leader. No callback runs after the role has ended.
+ * The role of a simulated ZooKeeper member, leader or follower, in which it serves its clients. No
+ * callback runs after the role has ended.
  */
 interface EnsembleRole {
   /** Whether the member has caught up with the leader and accepts clients. */

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member as follower of one leader, to which it has a connection. It reports touched sessions
- * only in its reply to the leader's next ping. It serves its clients until that connection is
- * closed or has been silent for {@code syncLimit} ticks.
+ * The follower role of a simulated ZooKeeper member, with its connection to the leader. It reports
+ * touched sessions only in its reply to the leader's next ping. It serves its clients until that
+ * connection is closed or has been silent for {@code syncLimit} ticks.
  */
 final class Follower implements EnsembleRole {
   static final int PACKET_BYTES = 100;

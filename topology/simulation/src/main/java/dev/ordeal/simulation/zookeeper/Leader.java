@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A member as leader. It expires sessions, pings its followers twice in a tick, and steps down when
- * no majority has answered for {@code syncLimit} ticks or is connected any more.
+ * The leader role of a simulated ZooKeeper member. It expires sessions, pings its followers twice
+ * in a tick, and steps down when no majority has answered for {@code syncLimit} ticks or is
+ * connected any more.
  */
 final class Leader implements EnsembleRole {
   private final ZooKeeperServer server;

@@ -4,7 +4,7 @@ import dev.ordeal.agent.zookeeper.ZooKeeperApi.Operation;
 import java.time.Duration;
 import java.util.List;
 
-/** An entry of the log. Its index serves as its zxid. */
+/** A transaction in the replicated log of the simulated ZooKeeper. Its index serves as its zxid. */
 sealed interface LoggedTransaction {
   record CreateSession(long session, Duration timeout) implements LoggedTransaction {}
 

@@ -5,7 +5,7 @@ import dev.ordeal.agent.zookeeper.ZooKeeperApi.Snapshot;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A member's response to a client. */
+/** A simulated ZooKeeper member's response to a client. */
 sealed interface Response {
   /** The connection now belongs to a session, with the negotiated timeout. */
   record Connected(long session, Duration timeout) implements Response {}
