@@ -1,12 +1,10 @@
 package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Event.FaultMarked.Reason;
 
 /** Names the stages of a fault in output; their names in the evidence are those of the enum. */
 public final class FaultMarkText {
-  /** The detail of a command's last mark if its {@code undo} has run. */
-  public static final String UNDONE = "undone";
-
   private FaultMarkText() {}
 
   public static String of(Event.FaultMarked marked) {
@@ -15,7 +13,7 @@ public final class FaultMarkText {
       case ASKED -> "requested";
       case APPLIED -> "applied";
       case SEEN_TO_BITE -> "took effect";
-      case HEALED -> isCommand && !marked.words().equals(UNDONE) ? "ended without undo" : "healed";
+      case HEALED -> isCommand && !marked.has(Reason.UNDONE) ? "ended without undo" : "healed";
       case FAILED -> "failed";
     };
   }

@@ -1,6 +1,7 @@
 package dev.ordeal.analysis;
 
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Event.FaultMarked.Reason;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.FaultMark;
 import java.util.ArrayList;
@@ -9,7 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A fault or an operation, with the instants of its marks. */
+/**
+ * A fault or an operation, with the instants of its marks.
+ *
+ * @param wasRefused whether it is an operation that an agent answered with an HTTP status of
+ *     failure
+ */
 public record FaultSpan(
     int id,
     String fault,
@@ -17,7 +23,8 @@ public record FaultSpan(
     long askedNs,
     Optional<Long> appliedNs,
     Optional<Long> healedNs,
-    Optional<String> failure) {
+    Optional<String> failure,
+    boolean wasRefused) {
   /** Marks the time in which the operator of an observed cluster may cause any fault. */
   public static final String OBSERVATION = "observation";
 
@@ -51,7 +58,8 @@ public record FaultSpan(
         marks.stream()
             .filter(mark -> mark.mark() == FaultMark.FAILED)
             .map(Event.FaultMarked::words)
-            .findFirst());
+            .findFirst(),
+        marks.stream().anyMatch(mark -> mark.has(Reason.REFUSED)));
   }
 
   private static Optional<Long> instant(List<Event.FaultMarked> marks, FaultMark kind) {
@@ -70,14 +78,8 @@ public record FaultSpan(
     return askedNs <= toNs && fromNs <= until;
   }
 
-  /** Whether it is an operation that an agent answered with an HTTP status of failure. */
-  public boolean wasRefused() {
-    return appliedNs.isEmpty()
-        && failure.filter(why -> why.matches("(?s)[45]\\d\\d( .*)?")).isPresent();
-  }
-
   FaultSpan withoutFailure() {
-    return new FaultSpan(id, fault, targets, askedNs, appliedNs, healedNs, Optional.empty());
+    return new FaultSpan(id, fault, targets, askedNs, appliedNs, healedNs, Optional.empty(), false);
   }
 
   /** When it was applied, or else when it was requested. */

@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Reach;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -17,17 +17,6 @@ import java.util.stream.Stream;
  * does not show whether, or when, the cluster would have ended it.
  */
 public final class OutageAtHealing {
-  /** The note of a run whose final healing stopped or undid a command that was no fault. */
-  public static final String COMMANDS_UNDONE = "undid the commands that were still in force";
-
-  /** The same for the background job {@code long-query}. */
-  public static final String QUERIES_ENDED =
-      CoverageNotes.notTested("long queries after the last step");
-
-  private static final Map<String, String> UNDONE =
-      Map.of(
-          COMMANDS_UNDONE, "the effects of commands", QUERIES_ENDED, "the effects of `long-query`");
-
   /** A successor that has led for longer without serving clients may have needed the healing. */
   private static final long TAKEOVER_NS = 3_000_000_000L;
 
@@ -98,8 +87,13 @@ public final class OutageAtHealing {
             .toList();
     List<String> undone =
         run.evidence()
-            .of(Event.Note.class)
-            .flatMap(note -> Stream.ofNullable(UNDONE.get(note.words())))
+            .noted(NotedFact.class)
+            .flatMap(fact ->
+                switch (fact) {
+                  case NotedFact.CommandsUndone _ -> Stream.of("the effects of commands");
+                  case NotedFact.LongQueriesEnded _ -> Stream.of("the effects of `long-query`");
+                  default -> Stream.<String>empty();
+                })
             .toList();
     String names =
         Stream.concat(healed.stream().map(fault -> "`" + fault.words() + "`"), undone.stream())

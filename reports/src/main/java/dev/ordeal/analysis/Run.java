@@ -159,7 +159,8 @@ public record Run(
     Stream<FaultSpan> steps =
         start.stream()
             .map(at ->
-                new FaultSpan(0, "the first step", List.of(), at, start, start, Optional.empty()));
+                new FaultSpan(
+                    0, "the first step", List.of(), at, start, start, Optional.empty(), false));
     return with(Stream.concat(steps, faults.stream()));
   }
 

@@ -4,6 +4,7 @@ import dev.ordeal.analysis.Symptom.Part;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Views;
@@ -315,7 +316,7 @@ public final class Symptoms {
     }
     if (servers.show(
             node, at, s -> s.streaming().equals(Optional.of(false)) && s.reach() == Reach.ANSWERED)
-        && !ArchiveFedStandbys.includes(run.evidence(), node)) {
+        && !run.evidence().hasNoted(new NotedFact.ArchiveFed(node))) {
       return found(Part.SERVER, node, "it did not stream");
     }
     return ofSilentServer(node, at)

@@ -4,6 +4,7 @@ import dev.ordeal.analysis.LostWrites;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.NotedFact;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -18,9 +19,6 @@ import java.util.Set;
  * <p>Inconclusive if the read-back failed, or fewer than 100 calls succeeded.
  */
 public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements Check {
-  /** Begins the note that gives the cause. */
-  public static final String READ_BACK_FAILED = "the application's read-back failed: ";
-
   private static final int LEAST_CALLS = 100;
 
   /** What is counted. */
@@ -71,11 +69,9 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
       findings.gap(
           "The application's writes were not read back"
               + run.evidence()
-                  .of(Event.Note.class)
-                  .map(Event.Note::words)
-                  .filter(note -> note.startsWith(READ_BACK_FAILED))
+                  .noted(NotedFact.ReadBackFailed.class)
                   .findFirst()
-                  .map(note -> ": " + note.substring(READ_BACK_FAILED.length()))
+                  .map(failure -> ": " + failure.reason())
                   .orElse(""));
       return findings.verdict("");
     }
@@ -109,8 +105,6 @@ public record ApplicationWrites(Kind kind, long atLeast, long atMost) implements
    */
   public static boolean wasReadBackTried(Evidence evidence) {
     return evidence.of(Event.ApplicationRows.class).findAny().isPresent()
-        || evidence
-            .of(Event.Note.class)
-            .anyMatch(note -> note.words().startsWith(READ_BACK_FAILED));
+        || evidence.noted(NotedFact.ReadBackFailed.class).findAny().isPresent();
   }
 }

@@ -1,9 +1,9 @@
 package dev.ordeal.checks;
 
-import dev.ordeal.analysis.ArchiveFedStandbys;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
@@ -82,7 +82,7 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
         continue;
       }
       var samples = run.serverSamples(node, from, to);
-      if (ArchiveFedStandbys.includes(evidence, node)
+      if (evidence.hasNoted(new NotedFact.ArchiveFed(node))
           && samples.stream().noneMatch(sample -> sample.streaming().orElse(false))) {
         restoring.add(node);
         Optional<Long> replayed =

@@ -1,7 +1,6 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.analysis.Span;
 import dev.ordeal.analysis.Takeovers;
 import dev.ordeal.analysis.Timeouts;
@@ -9,6 +8,7 @@ import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.Phase;
+import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.world.DurationText;
 import java.util.ArrayList;

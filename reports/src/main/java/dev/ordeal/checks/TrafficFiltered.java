@@ -29,11 +29,10 @@ public record TrafficFiltered(Optional<Integer> connectionsPerClient) implements
     long refused =
         ConnectionTests.judge(run, Event.ConnectionTest.FILTER, findings, findings::violation);
     connectionsPerClient
-        .filter(limit ->
+        .filter(_ ->
             run.evidence()
                 .of(Event.ConnectionTest.class)
-                .noneMatch(
-                    test -> test.attempt().equals(Event.ConnectionTest.attemptBeyond(limit))))
+                .noneMatch(test -> test.beyondLimit().equals(connectionsPerClient)))
         .ifPresent(limit -> findings.gap("The limit of " + limit + " connections was not tested"));
     findings.figure("filtered connections", refused, "1");
     return findings.verdict(

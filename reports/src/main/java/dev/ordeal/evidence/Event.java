@@ -8,9 +8,10 @@ import java.util.TreeMap;
 
 /**
  * An observation or action during a run, one line of {@code events.jsonl}. Events contain only
- * names and numbers, since evidence outlives the code. {@code atNs} is the time since the start of
- * the run in nanoseconds, on one monotonic clock. For a sample {@code sentNs} is the time of the
- * request and {@code atNs} that of the response or timeout.
+ * names and numbers, since evidence outlives the code; their words are for readers, never for code.
+ * {@code atNs} is the time since the start of the run in nanoseconds, on one monotonic clock. For a
+ * sample {@code sentNs} is the time of the request and {@code atNs} that of the response or
+ * timeout.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "event")
 public sealed interface Event {
@@ -31,8 +32,18 @@ public sealed interface Event {
   /**
    * A step of the scenario began; {@code index} counts from 0, {@code text} is as in the scenario
    * file.
+   *
+   * @param verb its key in the scenario language, such as {@code expect}, or {@link #SETTLE};
+   *     absent only in the lines of older releases
    */
-  record StepStarted(long atNs, int index, String text) implements Event {}
+  record StepStarted(long atNs, int index, String text, Optional<String> verb) implements Event {
+    /** The verb of the implicit last step of every scenario. */
+    public static final String SETTLE = "settle";
+
+    public StepStarted(long atNs, int index, String text, String verb) {
+      this(atNs, index, text, Optional.of(verb));
+    }
+  }
 
   /**
    * A step ended. A command in the background that fails later ends a second time.
@@ -69,10 +80,45 @@ public sealed interface Event {
       List<String> targets,
       FaultMark mark,
       String means,
-      String words)
+      String words,
+      Optional<Reason> reason)
       implements Event {
+    /** Why a fault has failed or counts as healed, where verdicts or reports depend on that. */
+    public enum Reason {
+      /** It found no target, which the scenario allows. */
+      SKIPPED,
+      /** An agent answered the operation with an HTTP status of failure. */
+      REFUSED,
+      /** The node's data directory is not on a volume. */
+      NO_VOLUME,
+      /** The {@code undo} of the command has run. */
+      UNDONE,
+      /** It left nothing in force. */
+      NOTHING_TO_HEAL
+    }
+
     public FaultMarked {
       targets = List.copyOf(targets);
+    }
+
+    /** A mark without a {@link Reason}. */
+    public FaultMarked(
+        long atNs,
+        int id,
+        String fault,
+        List<String> targets,
+        FaultMark mark,
+        String means,
+        String words) {
+      this(atNs, id, fault, targets, mark, means, words, Optional.empty());
+    }
+
+    public FaultMarked with(String words, Optional<Reason> reason) {
+      return new FaultMarked(atNs, id, fault, targets, mark, means, words, reason);
+    }
+
+    public boolean has(Reason wanted) {
+      return reason.equals(Optional.of(wanted));
     }
   }
 
@@ -240,6 +286,7 @@ public sealed interface Event {
    * @param attempt who tried what: {@code a client without a certificate at the REST API}
    * @param legitimate whether the member is meant to accept it
    * @param words the error; empty if there was none
+   * @param beyondLimit the limit of connections for each address, if this one exceeds it
    */
   record ConnectionTest(
       long atNs,
@@ -248,14 +295,15 @@ public sealed interface Event {
       String attempt,
       boolean legitimate,
       Admission result,
-      String words)
+      String words,
+      Optional<Integer> beyondLimit)
       implements Event {
     public static final String ACCESS = "access";
     public static final String FILTER = "filter";
 
-    /** The attempt of the connection that exceeds a limit for each address. */
-    public static String attemptBeyond(int limit) {
-      return "connection number %d of one address".formatted(limit + 1);
+    public ConnectionTest with(String words, Optional<Integer> beyondLimit) {
+      return new ConnectionTest(
+          atNs, purpose, member, attempt, legitimate, result, words, beyondLimit);
     }
   }
 
@@ -424,8 +472,24 @@ public sealed interface Event {
   record CpuStolen(long atNs, long fromNs, long toNs, long stolenNs, long busyNs)
       implements Event {}
 
-  /** A remark for readers of the evidence. */
-  record Note(long atNs, String words) implements Event {}
+  /**
+   * A remark for readers of the evidence.
+   *
+   * @param fact what the words state, if code depends on it
+   */
+  record Note(long atNs, String words, Optional<NotedFact> fact) implements Event {
+    public Note(long atNs, String words) {
+      this(atNs, words, Optional.empty());
+    }
+
+    public Note(long atNs, NotedFact fact) {
+      this(atNs, fact.words(), Optional.of(fact));
+    }
+
+    public boolean states(Class<? extends NotedFact> kind) {
+      return fact.filter(kind::isInstance).isPresent();
+    }
+  }
 
   /** The run ended. {@code completed} is false if it was aborted; {@code reason} says why. */
   record RunEnded(long atNs, boolean completed, String reason) implements Event {}

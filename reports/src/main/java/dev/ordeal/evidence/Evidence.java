@@ -60,6 +60,14 @@ public final class Evidence {
     return Views.map(byKind.getOrDefault(kind, List.of()), kind::cast);
   }
 
+  /** The facts of one kind that the notes state, in order. */
+  public <T extends NotedFact> Stream<T> noted(Class<T> kind) {
+    return of(Event.Note.class)
+        .flatMap(note -> note.fact().stream())
+        .filter(kind::isInstance)
+        .map(kind::cast);
+  }
+
   /** The same evidence with {@code first} before its events. */
   public Evidence after(List<? extends Event> first) {
     var packed = new PackedEvents();
@@ -78,5 +86,9 @@ public final class Evidence {
       derived.put(analysis, known);
     }
     return known;
+  }
+
+  public boolean hasNoted(NotedFact fact) {
+    return noted(NotedFact.class).anyMatch(fact::equals);
   }
 }

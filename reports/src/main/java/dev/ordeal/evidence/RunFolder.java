@@ -136,7 +136,7 @@ public record RunFolder(Path path) {
               next == null && isCut
                   ? new Event.RunEnded(
                       lastNs, false, "line " + number + " of events.jsonl is incomplete")
-                  : EventCodec.event(line);
+                  : OlderEvents.upgraded(EventCodec.event(line));
           packed.add(event);
           lastNs = event.atNs();
         } catch (UnreadableEvidence error) {

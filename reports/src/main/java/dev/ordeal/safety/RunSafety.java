@@ -1,11 +1,11 @@
 package dev.ordeal.safety;
 
 import dev.ordeal.analysis.Overload;
-import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.safety.ObservedFact.State;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Phase;
 import java.util.Optional;
@@ -43,14 +44,14 @@ class OutageAtHealingTest {
 
   @Test
   void so_may_the_undoing_of_a_command() {
-    run.add(new Event.Note(10_200_000_000L, OutageAtHealing.COMMANDS_UNDONE));
+    run.add(new Event.Note(10_200_000_000L, new NotedFact.CommandsUndone()));
 
     assertThat(explanation(14_000, false)).get().asString().contains("the effects of commands");
   }
 
   @Test
   void so_may_the_end_of_long_queries() {
-    run.add(new Event.Note(10_200_000_000L, OutageAtHealing.QUERIES_ENDED));
+    run.add(new Event.Note(10_200_000_000L, new NotedFact.LongQueriesEnded()));
     assertThat(explanation(14_000, false)).get().asString().contains("`long-query`");
   }
 

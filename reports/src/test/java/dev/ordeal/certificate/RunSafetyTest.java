@@ -2,9 +2,7 @@ package dev.ordeal.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.OverloadTest;
-import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.checks.ApplicationRuns;
 import dev.ordeal.checks.LeadersAtOnce;
 import dev.ordeal.checks.Outcome;
@@ -13,8 +11,10 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Range;
+import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.safety.RunSafety;
 import dev.ordeal.safety.Safety;
@@ -36,7 +36,7 @@ class RunSafetyTest {
   }
 
   private static Event obstacle(SafetyFact fact) {
-    return new Event.Note(0, CoverageNotes.notObservable(fact, "of a setting"));
+    return new Event.Note(0, new NotedFact.NotObservable(fact, "of a setting"));
   }
 
   /** The page of a certificate, after it was read back and verified. */
@@ -51,7 +51,7 @@ class RunSafetyTest {
 
   @Test
   void a_run_without_promises_has_its_facts() {
-    assertThat(lines(Runs.failover().add(new Event.Note(0, CoverageNotes.notTested("a pooler")))))
+    assertThat(lines(Runs.failover().add(new Event.Note(0, new NotedFact.NotTested("a pooler")))))
         .containsExactly(
             "time without writes: 3.402 s",
             "lost writes: none",
@@ -154,7 +154,7 @@ class RunSafetyTest {
             certificate(
                 OverloadTest.overloaded()
                     .add(obstacle(SafetyFact.LOST_WRITES))
-                    .add(new Event.Note(0, CoverageNotes.notTested("a <pooler>")))))
+                    .add(new Event.Note(0, new NotedFact.NotTested("a <pooler>")))))
         .contains(
             "the machine was overloaded in 3 of 3 trials",
             "not observed in 3 of 3 trials (of a setting)",

@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Range;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,10 +52,7 @@ class ApplicationWritesTest {
   @Test
   void a_failed_read_back_is_explained() {
     var run =
-        calls()
-            .add(
-                new Event.Note(
-                    19_990_000_000L, ApplicationWrites.READ_BACK_FAILED + "no such table"));
+        calls().add(new Event.Note(19_990_000_000L, new NotedFact.ReadBackFailed("no such table")));
 
     Runs.cannotSay(NONE_LOST, run, "not read back: no such table");
   }

@@ -20,10 +20,12 @@ class ConnectionTestsTest {
 
   private static EvidenceBuilder tested(String purpose, Admission legitimate, Admission other) {
     return Runs.failover()
-        .add(new Event.ConnectionTest(1, purpose, "node1", "a friend", true, legitimate, "why"))
         .add(
             new Event.ConnectionTest(
-                AT_THE_END, purpose, "node1", "a stranger", false, other, "why"));
+                1, purpose, "node1", "a friend", true, legitimate, "why", Optional.empty()))
+        .add(
+            new Event.ConnectionTest(
+                AT_THE_END, purpose, "node1", "a stranger", false, other, "why", Optional.empty()));
   }
 
   @Test
@@ -60,17 +62,22 @@ class ConnectionTestsTest {
   void tests_before_the_steps_are_not_enough() {
     EvidenceBuilder run =
         Runs.failover()
-            .add(new Event.ConnectionTest(1, ACCESS, "node1", "a friend", true, ACCEPTED, ""))
-            .add(new Event.ConnectionTest(2, ACCESS, "node1", "a stranger", false, REFUSED, ""));
+            .add(
+                new Event.ConnectionTest(
+                    1, ACCESS, "node1", "a friend", true, ACCEPTED, "", Optional.empty()))
+            .add(
+                new Event.ConnectionTest(
+                    2, ACCESS, "node1", "a stranger", false, REFUSED, "", Optional.empty()));
     Runs.cannotSay(ACCESS_CONTROL, run, "not repeated after the steps");
   }
 
   @Test
   void a_limit_holds_only_if_that_limit_was_tested() {
-    String beyondTen = Event.ConnectionTest.attemptBeyond(10);
     EvidenceBuilder run =
         tested(FILTER, ACCEPTED, REFUSED)
-            .add(new Event.ConnectionTest(3, FILTER, "proxy1", beyondTen, false, REFUSED, ""));
+            .add(
+                new Event.ConnectionTest(
+                    3, FILTER, "proxy1", "one more", false, REFUSED, "", Optional.of(10)));
     Runs.passes(new TrafficFiltered(Optional.of(10)), run);
     Runs.cannotSay(new TrafficFiltered(Optional.of(5)), run, "5 connections was not tested");
   }

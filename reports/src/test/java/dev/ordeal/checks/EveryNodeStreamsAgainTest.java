@@ -2,10 +2,10 @@ package dev.ordeal.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.analysis.ArchiveFedStandbys;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.Sensor;
 import java.time.Duration;
@@ -149,7 +149,7 @@ class EveryNodeStreamsAgainTest {
 
   @Test
   void only_a_standby_that_the_start_found_to_be_fed_from_an_archive_need_not_stream() {
-    var fed = new Event.Note(0, ArchiveFedStandbys.note("node4"));
+    var fed = new Event.Note(0, new NotedFact.ArchiveFed("node4"));
 
     Runs.passes(within(2_000), withFourthNodeAt("0/4000000").add(fed));
     Runs.fails(within(2_000), withFourthNodeAt("0/4000000"), "node4 was still not streaming");
@@ -157,7 +157,7 @@ class EveryNodeStreamsAgainTest {
 
   @Test
   void a_standby_fed_from_an_archive_must_pass_the_position_of_the_leader() {
-    var fed = new Event.Note(0, ArchiveFedStandbys.note("node4"));
+    var fed = new Event.Note(0, new NotedFact.ArchiveFed("node4"));
 
     Runs.cannotSay(
         within(2_000), withFourthNodeAt("0/2800000").add(fed), "node4 was not seen to replay");

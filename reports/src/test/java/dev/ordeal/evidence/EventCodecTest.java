@@ -13,7 +13,7 @@ class EventCodecTest {
   private static final List<Event> ONE_OF_EACH =
       List.of(
           new Event.PhaseStarted(1, Phase.WARM_UP),
-          new Event.StepStarted(2, 0, "power-off leader"),
+          new Event.StepStarted(2, 0, "power-off leader", "power-off"),
           new Event.StepEnded(3, 0, true, ""),
           new Event.FaultMarked(
               4, 1, "cut", List.of("link node1->etcd2:2379"), FaultMark.APPLIED, "toxic", ""),
@@ -66,7 +66,7 @@ class EventCodecTest {
           new Event.FinalRows(17, "node1", "w1", List.of(new Range(1, 9)), List.of(4L), true),
           new Event.Note(18, "with \"quotes\" and a line\nbreak"),
           new Event.ConnectionTest(
-              18, "access", "etcd1", "no TLS", false, Admission.REFUSED, "EOF"),
+              18, "access", "etcd1", "no TLS", false, Admission.REFUSED, "EOF", Optional.empty()),
           new Event.IntegrityChecked(
               18, Event.IntegrityChecked.Subject.ARCHIVE, "node1", Optional.of(false), "a gap"),
           new Event.ProxyProcess(18, "proxy", false, 0, true, true, true, 2),

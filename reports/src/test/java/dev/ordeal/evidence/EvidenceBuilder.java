@@ -302,6 +302,13 @@ public final class EvidenceBuilder {
     mark(atMs, id, operation, FaultMark.ASKED, targets);
     return add(
         new Event.FaultMarked(
-            atMs * MS, id, operation, List.of(targets), FaultMark.FAILED, "REST API", "412 no"));
+            atMs * MS,
+            id,
+            operation,
+            List.of(targets),
+            FaultMark.FAILED,
+            "REST API",
+            "412 no",
+            Optional.of(Event.FaultMarked.Reason.REFUSED)));
   }
 }

@@ -25,10 +25,12 @@ class StoredRunsTest {
       "no run folder in formats shows this: add a line, or another folder, and change none; what"
           + " gets another name is still read by the old one (@JsonAlias)";
 
+  private static Path formats() throws Exception {
+    return Path.of(Objects.requireNonNull(StoredRunsTest.class.getResource("/formats")).toURI());
+  }
+
   private static List<Path> samples() throws Exception {
-    Path formats =
-        Path.of(Objects.requireNonNull(StoredRunsTest.class.getResource("/formats")).toURI());
-    try (var folders = Files.list(formats)) {
+    try (var folders = Files.list(formats())) {
       return folders.filter(folder -> Files.exists(folder.resolve("run.json"))).sorted().toList();
     }
   }
@@ -38,11 +40,25 @@ class StoredRunsTest {
     assertThat(samples()).isNotEmpty();
     for (Path sample : samples()) {
       Evidence evidence = new RunFolder(sample).read();
-      assertThat(evidence.events().stream().map(EventCodec::line))
-          .containsExactlyElementsOf(Files.readAllLines(sample.resolve("events.jsonl")));
+      List<String> lines = Files.readAllLines(sample.resolve("events.jsonl"));
+      List<Event> stored = lines.stream().map(EventCodec::event).toList();
+      assertThat(stored.stream().map(EventCodec::line)).containsExactlyElementsOf(lines);
+      assertThat(evidence.events())
+          .containsExactlyElementsOf(stored.stream().map(OlderEvents::upgraded).toList());
       assertThat(EventCodec.run(evidence.run()))
           .isEqualTo(Files.readString(sample.resolve("run.json")));
     }
+  }
+
+  @Test
+  void facts_that_a_run_states_only_in_words_are_read_as_fields() throws Exception {
+    Path formats = formats();
+
+    Evidence older = new RunFolder(formats.resolve("run-with-facts-in-words-1")).read();
+
+    assertThat(older.events().stream().map(EventCodec::line))
+        .containsExactlyElementsOf(
+            Files.readAllLines(formats.resolve("run-with-facts-in-fields-1/events.jsonl")));
   }
 
   @Test
@@ -86,6 +102,15 @@ class StoredRunsTest {
         if (!shown.contains(((Enum<?>) constant).name())) {
           missing.add(place + " " + constant);
         }
+      }
+    } else if (type instanceof Class<?> plain && plain.isInterface() && plain.isSealed()) {
+      for (Class<?> kind : plain.getPermittedSubclasses()) {
+        String name = kind.getSimpleName();
+        missing(
+            kind,
+            place + " " + name,
+            samples.stream().filter(each -> each.get("kind").asString().equals(name)).toList(),
+            missing);
       }
     } else if (type instanceof Class<?> plain && plain.isRecord()) {
       for (RecordComponent field : plain.getRecordComponents()) {

@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The content of {@value #FILE}, which is rewritten after every run.
@@ -46,11 +48,21 @@ public record Assessment(
    * @throws dev.ordeal.evidence.UnreadableEvidence if it is missing or damaged
    */
   public static Assessment read(Path path) {
-    return StoredJson.read(
-        Files.isDirectory(path) ? path.resolve(FILE) : path,
-        StoredJson.INDENTED,
-        Assessment.class,
-        SCHEMA);
+    Path file = Files.isDirectory(path) ? path.resolve(FILE) : path;
+    JsonNode tree =
+        StoredJson.INDENTED.valueToTree(
+            StoredJson.read(file, StoredJson.INDENTED, Assessment.class, SCHEMA));
+    tree.findParents("remarks").forEach(result -> upgrade((ObjectNode) result));
+    return StoredJson.INDENTED.treeToValue(tree, Assessment.class);
+  }
+
+  /** The results of older releases state their gap only in a remark. */
+  private static void upgrade(ObjectNode result) {
+    for (JsonNode remark : result.path("remarks")) {
+      if (!result.has("gap") && remark.asString().startsWith("inconclusive: ")) {
+        result.put("gap", FailureResult.Gap.OTHER.name());
+      }
+    }
   }
 
   public String json() {

@@ -2,7 +2,6 @@ package dev.ordeal.certify;
 
 import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.certificate.Certification;
 import dev.ordeal.certificate.TrialRecord;
 import dev.ordeal.checks.Check;
@@ -13,6 +12,7 @@ import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.safety.Found;
 import dev.ordeal.safety.Safety;

@@ -1,8 +1,7 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.analysis.CoverageNotes;
-import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.environment.BackgroundJob;
+import dev.ordeal.evidence.NotedFact;
 import java.util.List;
 
 /** The background work of a run. Its notes say how much of it was done. */
@@ -23,7 +22,7 @@ final class BackgroundLoad {
   /** Like a fault, they would keep the standbys from catching up. */
   void stopLongQueries() {
     if (running.stopLongQueries()) {
-      run.note(OutageAtHealing.QUERIES_ENDED);
+      run.note(new NotedFact.LongQueriesEnded());
     }
   }
 
@@ -39,17 +38,23 @@ final class BackgroundLoad {
   void stop() {
     BackgroundJob.Running started = running;
     running = List::of;
-    started.stop().forEach(job -> run.note(describe(job)));
+    started.stop().forEach(this::note);
   }
 
-  static String describe(BackgroundJob.Summary job) {
+  private void note(BackgroundJob.Summary job) {
     if (job.count() == 0) {
-      return CoverageNotes.notTested(
-          "a complete `%s` (%s)"
-              .formatted(
-                  job.kind(),
-                  job.failures().stream().findFirst().orElse("none ended during the run")));
+      run.note(
+          new NotedFact.NotTested(
+              "a complete `%s` (%s)"
+                  .formatted(
+                      job.kind(),
+                      job.failures().stream().findFirst().orElse("none ended during the run"))));
+    } else {
+      run.note(describe(job));
     }
+  }
+
+  private static String describe(BackgroundJob.Summary job) {
     return "background `%s`: %s %d, failed attempts %d%s"
         .formatted(
             job.kind(),

@@ -1,6 +1,5 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.analysis.FaultMarkText;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.EnvironmentFailed;
@@ -9,6 +8,7 @@ import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.UserFault;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
+import dev.ordeal.evidence.Event.FaultMarked.Reason;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
@@ -268,6 +268,13 @@ final class CommandRunner {
     }
 
     @Override
+    public Optional<Reason> healing() {
+      return started == null || isHealed
+          ? Optional.of(Reason.NOTHING_TO_HEAL)
+          : action.undo().map(_ -> Reason.UNDONE);
+    }
+
+    @Override
     public String heal() {
       StartedCommand command = started;
       if (command == null || isHealed) {
@@ -279,7 +286,7 @@ final class CommandRunner {
         throw new EnvironmentFailed("on " + member + ", " + quoted(stopped));
       }
       action.undo().ifPresent(this::undo);
-      return action.undo().isPresent() ? FaultMarkText.UNDONE : "stopped";
+      return action.undo().isPresent() ? "undone" : "stopped";
     }
 
     /** Its member may be starting just now. */

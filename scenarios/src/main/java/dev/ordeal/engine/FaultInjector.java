@@ -9,7 +9,9 @@ import dev.ordeal.environment.fault.UserFault;
 import dev.ordeal.environment.running.AppliedFault;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.Faults;
+import dev.ordeal.environment.running.NoDataVolume;
 import dev.ordeal.environment.running.NoFaultTarget;
+import dev.ordeal.evidence.Event.FaultMarked.Reason;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.Task;
@@ -113,7 +115,11 @@ final class FaultInjector {
           fault.targets(),
           isSkipped ? FaultMark.HEALED : FaultMark.FAILED,
           "",
-          (isSkipped ? "skipped: " : "could not be applied: ") + EvidenceText.of(failure));
+          (isSkipped ? "skipped: " : "could not be applied: ") + EvidenceText.of(failure),
+          isSkipped
+              ? Optional.of(Reason.SKIPPED)
+              : Optional.of(Reason.NO_VOLUME)
+                  .filter(_ -> failure.getCause() instanceof NoDataVolume));
       if (isSkipped) {
         skipped.add(planned);
       }
@@ -147,7 +153,8 @@ final class FaultInjector {
           fault,
           fault.applied().fault() instanceof UserFault
               ? "its effects may remain"
-              : "no longer in force");
+              : "no longer in force",
+          Optional.empty());
     }
   }
 
@@ -248,9 +255,11 @@ final class FaultInjector {
       return;
     }
     String detail;
+    Optional<Reason> reason;
     try {
       // Some effects end before the first check does, but leave traces that a second check finds.
       boolean seen = fault.isEffectSeen() || checkEffect(fault, LAST_EFFECT_CHECK);
+      reason = fault.applied().healing();
       detail = fault.applied().heal();
       if (!seen) {
         mark(fault, FaultMark.FAILED, "healed before any effect was observed");
@@ -260,17 +269,27 @@ final class FaultInjector {
       fault.end();
       return;
     }
-    end(fault, detail);
+    end(fault, detail, reason);
   }
 
-  private void end(FaultInForce fault, String detail) {
+  private void end(FaultInForce fault, String detail, Optional<Reason> reason) {
     fault.end();
-    mark(fault, FaultMark.HEALED, detail);
+    mark(fault, FaultMark.HEALED, detail, reason);
   }
 
   private void mark(FaultInForce fault, FaultMark mark, String detail) {
+    mark(fault, mark, detail, Optional.empty());
+  }
+
+  private void mark(FaultInForce fault, FaultMark mark, String detail, Optional<Reason> reason) {
     AppliedFault applied = fault.applied();
     marks.put(
-        fault.id(), applied.fault().yamlName(), applied.targets(), mark, applied.means(), detail);
+        fault.id(),
+        applied.fault().yamlName(),
+        applied.targets(),
+        mark,
+        applied.means(),
+        detail,
+        reason);
   }
 }

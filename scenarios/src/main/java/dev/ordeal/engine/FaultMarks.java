@@ -1,9 +1,11 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Event.FaultMarked.Reason;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Recorder;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Numbers faults and operations, and records their marks. */
@@ -25,7 +27,18 @@ final class FaultMarks {
 
   void put(
       int id, String fault, List<String> targets, FaultMark mark, String means, String detail) {
+    put(id, fault, targets, mark, means, detail, Optional.empty());
+  }
+
+  void put(
+      int id,
+      String fault,
+      List<String> targets,
+      FaultMark mark,
+      String means,
+      String detail,
+      Optional<Reason> reason) {
     recorder.record(
-        new Event.FaultMarked(recorder.nowNs(), id, fault, targets, mark, means, detail));
+        new Event.FaultMarked(recorder.nowNs(), id, fault, targets, mark, means, detail, reason));
   }
 }

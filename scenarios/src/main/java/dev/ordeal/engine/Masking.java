@@ -1,12 +1,10 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.analysis.ArchiveFedStandbys;
-import dev.ordeal.analysis.CoverageNotes;
-import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.evidence.SecretMask;
 import java.io.IOException;
@@ -17,24 +15,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Hides the secrets of environment and scenario; all events and logs of a run pass through it. */
 final class Masking {
-  /** The fixed words by which verdicts and safety facts recognize a note. */
-  private static final Pattern NOTE_MARK =
-      Pattern.compile(
-          String.join(
-              "|",
-              "not modeled \\([a-z-]+\\): ",
-              "[a-z ]+ cannot be observed: ",
-              "skipped `",
-              OutageAtHealing.COMMANDS_UNDONE,
-              CoverageNotes.notTested(""),
-              ArchiveFedStandbys.note("\\S+")));
-
   private final Environment environment;
   private final List<String> ofScenario;
 
@@ -64,10 +48,20 @@ final class Masking {
     return masked;
   }
 
-  /** A secret that is an ordinary word must not hide what a run cannot show. */
-  private String ofNote(String text) {
-    Matcher mark = NOTE_MARK.matcher(text);
-    return mark.lookingAt() ? mark.group() + of(text.substring(mark.end())) : of(text);
+  /** Masks only the free text, so that a secret that is an ordinary word hides no fact. */
+  private NotedFact of(NotedFact fact) {
+    return switch (fact) {
+      case NotedFact.NotTested f -> new NotedFact.NotTested(of(f.part()));
+      case NotedFact.NotObservable f -> new NotedFact.NotObservable(f.fact(), of(f.reason()));
+      case NotedFact.NotModeled f -> new NotedFact.NotModeled(f.component(), of(f.setting()));
+      case NotedFact.StepSkipped f -> new NotedFact.StepSkipped(of(f.step()), of(f.reason()));
+      case NotedFact.ReadBackFailed f -> new NotedFact.ReadBackFailed(of(f.reason()));
+      case NotedFact.ArchiveFed _,
+          NotedFact.CommandsUndone _,
+          NotedFact.LongQueriesEnded _,
+          NotedFact.SecretUnmasked _ ->
+          fact;
+    };
   }
 
   /** A failure may quote a log, and its message reaches results and certificates. */
@@ -88,7 +82,8 @@ final class Masking {
       public void record(Event event) {
         Event masked = of(event);
         if (event instanceof Event.RunEnded && !remaining.isEmpty()) {
-          next.record(new Event.Note(event.atNs(), CoverageNotes.unmaskedSecret(remaining)));
+          next.record(
+              new Event.Note(event.atNs(), new NotedFact.SecretUnmasked(List.copyOf(remaining))));
         }
         next.record(masked);
       }
@@ -103,21 +98,12 @@ final class Masking {
   /** Without a default, so that a new kind of event has to state whether it has free text. */
   private Event of(Event event) {
     return switch (event) {
-      case Event.StepStarted e -> new Event.StepStarted(e.atNs(), e.index(), of(e.text()));
+      case Event.StepStarted e ->
+          new Event.StepStarted(e.atNs(), e.index(), of(e.text()), e.verb());
       case Event.StepEnded e ->
           new Event.StepEnded(e.atNs(), e.index(), e.done(), of(e.words()), e.unknown());
-      case Event.FaultMarked e ->
-          new Event.FaultMarked(
-              e.atNs(), e.id(), e.fault(), e.targets(), e.mark(), e.means(), of(e.words()));
-      case Event.ConnectionTest e ->
-          new Event.ConnectionTest(
-              e.atNs(),
-              e.purpose(),
-              e.member(),
-              e.attempt(),
-              e.legitimate(),
-              e.result(),
-              of(e.words()));
+      case Event.FaultMarked e -> e.with(of(e.words()), e.reason());
+      case Event.ConnectionTest e -> e.with(of(e.words()), e.beyondLimit());
       case Event.ApplicationCall e ->
           new Event.ApplicationCall(e.atNs(), e.number(), e.scheduledNs(), e.error().map(this::of));
       case Event.CommandEnded e ->
@@ -127,7 +113,10 @@ final class Masking {
           new Event.IntegrityChecked(e.atNs(), e.subject(), e.node(), e.intact(), of(e.words()));
       case Event.SensorStopped e ->
           new Event.SensorStopped(e.atNs(), e.sensor(), e.target(), of(e.reason()));
-      case Event.Note e -> new Event.Note(e.atNs(), ofNote(e.words()));
+      case Event.Note e ->
+          e.fact()
+              .map(fact -> new Event.Note(e.atNs(), of(fact)))
+              .orElseGet(() -> new Event.Note(e.atNs(), of(e.words())));
       case Event.RunEnded e -> new Event.RunEnded(e.atNs(), e.completed(), of(e.reason()));
       case Event.PhaseStarted _,
           Event.ServerSample _,

@@ -2,6 +2,7 @@ package dev.ordeal.engine;
 
 import dev.ordeal.environment.running.Operation;
 import dev.ordeal.environment.running.Operations;
+import dev.ordeal.evidence.Event.FaultMarked.Reason;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.language.Target;
@@ -139,7 +140,15 @@ final class OperationRunner {
     }
     String detail = answer.describe();
     if (!answer.accepted() && mustSucceed) {
-      marks.put(id, name, targets, FaultMark.FAILED, operations.means(), detail);
+      boolean isRefusal = answer instanceof Operations.Answer.Http http && http.status() >= 400;
+      marks.put(
+          id,
+          name,
+          targets,
+          FaultMark.FAILED,
+          operations.means(),
+          detail,
+          isRefusal ? Optional.of(Reason.REFUSED) : Optional.empty());
       return;
     }
     marks.put(id, name, targets, FaultMark.APPLIED, operations.means(), detail);
@@ -154,7 +163,14 @@ final class OperationRunner {
           on -> marks.put(on, name, targets, FaultMark.HEALED, operations.means(), "ended"));
       maintenance = Optional.empty();
     }
-    marks.put(id, name, targets, FaultMark.HEALED, operations.means(), "nothing to heal");
+    marks.put(
+        id,
+        name,
+        targets,
+        FaultMark.HEALED,
+        operations.means(),
+        "nothing to heal",
+        Optional.of(Reason.NOTHING_TO_HEAL));
   }
 
   /** When maintenance mode was switched on; empty if it is off. */

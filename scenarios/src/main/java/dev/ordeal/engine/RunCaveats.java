@@ -1,6 +1,5 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.WritesOut;
 import dev.ordeal.environment.Command;
@@ -12,6 +11,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.language.Applicability;
 import dev.ordeal.language.ConfiguredSetting;
 import dev.ordeal.language.ModelGap;
@@ -38,28 +38,31 @@ public final class RunCaveats {
   private RunCaveats() {}
 
   /** What the files tell. */
-  public static List<String> planned(Scenario scenario, boolean simulated) {
+  public static List<Event.Note> planned(Scenario scenario, boolean simulated) {
     var applicability = Applicability.of(scenario, simulated);
-    List<String> notes = new ArrayList<>(applicability.notes());
+    List<Event.Note> notes = new ArrayList<>();
+    applicability.notes().forEach(words -> notes.add(new Event.Note(0, words)));
     notes.addAll(ModelGap.notes(applicability.gaps()));
     if (scenario.plan().pooler().isEmpty()
         && scenario.plan().route().proxies().stream()
             .flatMap(proxy -> proxy.imported().flatMap(ImportedProxy::route).stream())
             .anyMatch(HaproxyRoute::leadsToPooler)) {
-      notes.add(CoverageNotes.notTested("the pooler behind haproxy.cfg"));
+      notes.add(new Event.Note(0, new NotedFact.NotTested("the pooler behind haproxy.cfg")));
     }
     scenario.needs().stream()
         .filter(need -> !simulated && need.capability() == Capability.NO_LOCAL_OVERRIDE)
         .forEach(need ->
             notes.add(
-                "`reconfigure` cannot change "
-                    + need.word()
-                    + " on a node whose local file sets it"));
+                new Event.Note(
+                    0,
+                    "`reconfigure` cannot change "
+                        + need.word()
+                        + " on a node whose local file sets it")));
     return notes;
   }
 
   /** A listener that notes each limit that is not modeled, when the run reaches it. */
-  static Consumer<Event> limits(Scenario scenario, boolean simulated, Consumer<String> note) {
+  static Consumer<Event> limits(Scenario scenario, boolean simulated, Consumer<Event.Note> note) {
     return ModelGap.watch(
         Applicability.of(scenario, simulated).gaps(),
         gap -> ModelGap.notes(List.of(gap)).forEach(note));
@@ -67,21 +70,23 @@ public final class RunCaveats {
 
   /** The events with the notes that a run of an older release, or of another scenario, lacks. */
   public static Evidence addedTo(Evidence evidence, Scenario scenario) {
-    return CoverageNotes.added(evidence, ModelGap.notes(ModelGap.unrecordedIn(evidence, scenario)));
+    List<Event.Note> notes = ModelGap.notes(ModelGap.unrecordedIn(evidence, scenario));
+    return notes.isEmpty() ? evidence : evidence.after(notes);
   }
 
   /** What only the running environment tells. */
-  static List<String> observed(Scenario scenario, Environment environment) {
+  static List<Event.Note> observed(Scenario scenario, Environment environment) {
     EnvironmentPlan plan = scenario.plan();
     List<ModelGap> gaps = new ArrayList<>();
     if (!plan.offers(Capability.MANAGED_SETTINGS) && UnsyncedWrites.matter(scenario)) {
       plan.nodes().forEach(node -> gaps.addAll(storageGaps(scenario, environment, node)));
     }
-    List<String> notes = new ArrayList<>(ModelGap.notes(gaps));
+    List<Event.Note> notes = new ArrayList<>(ModelGap.notes(gaps));
     for (Check promise : scenario.promises()) {
       if (promise instanceof WritesOut out
           && scenario.steps().stream().anyMatch(RunCaveats::silencesLeader)) {
-        slowFailover(environment.settings(), out).ifPresent(notes::add);
+        slowFailover(environment.settings(), out)
+            .ifPresent(words -> notes.add(new Event.Note(0, words)));
       }
     }
     return notes;

@@ -2,6 +2,7 @@ package dev.ordeal.engine;
 
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.world.World;
 import java.util.ArrayList;
@@ -61,5 +62,14 @@ record RunContext(
 
   void note(String detail) {
     recorder.record(new Event.Note(recorder.nowNs(), detail));
+  }
+
+  void note(NotedFact fact) {
+    recorder.record(new Event.Note(recorder.nowNs(), fact));
+  }
+
+  /** Records a prepared note with the present time. */
+  void note(Event.Note note) {
+    recorder.record(new Event.Note(recorder.nowNs(), note.words(), note.fact()));
   }
 }

@@ -120,8 +120,8 @@ public final class ScenarioEngine {
     return ScenarioRunner.randomDuration(Duration.ZERO, scenario.offset(), world.random("offset"));
   }
 
-  private void note(String text) {
-    run.note(text);
+  private void note(Event.Note note) {
+    run.note(note);
   }
 
   /** The logs of an environment that did not become ready show why. */

@@ -1,7 +1,5 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.analysis.ArchiveFedStandbys;
-import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.checks.EveryNodeStreamsAgain;
 import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.engine.RunInterruption.Aborted;
@@ -9,6 +7,7 @@ import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.environment.running.Inspection;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.evidence.Sensor;
@@ -136,9 +135,10 @@ final class ScenarioRunner {
 
   private void runPhases() {
     environment.notes().forEach(run::note);
+    environment.limitations().forEach(run::note);
     environment.baseline().stream()
         .flatMap(start -> start.archiveFed().stream())
-        .forEach(node -> run.note(ArchiveFedStandbys.note(node.value())));
+        .forEach(node -> run.note(new NotedFact.ArchiveFed(node.value())));
     sensors.start();
     elections.start(scenario);
     replication.start(scenario);
@@ -182,7 +182,7 @@ final class ScenarioRunner {
       steps.injector().healAll();
       background.stopLongQueries();
       if (steps.commands().undoAll() > 0) {
-        run.note(OutageAtHealing.COMMANDS_UNDONE);
+        run.note(new NotedFact.CommandsUndone());
       }
       steps.operations().awaitAnswers();
       steps.operations().endMaintenance();
@@ -288,7 +288,7 @@ final class ScenarioRunner {
       Step step = scenario.steps().get(i);
       run.interruption()
           .pause(randomDuration(step.after().atLeast(), step.after().atMost(), pauses));
-      recorder.record(new Event.StepStarted(recorder.nowNs(), i, step.text()));
+      recorder.record(new Event.StepStarted(recorder.nowNs(), i, step.text(), step.verb()));
       replication.before(step);
       int index = i;
       StepResult result =
@@ -308,7 +308,10 @@ final class ScenarioRunner {
     int index = scenario.steps().size();
     recorder.record(
         new Event.StepStarted(
-            recorder.nowNs(), index, "settle within " + DurationText.of(scenario.settle())));
+            recorder.nowNs(),
+            index,
+            "settle within " + DurationText.of(scenario.settle()),
+            Event.StepStarted.SETTLE));
     boolean writesAreExpected = scenario.workload().writesPerSecond() > 0;
     StepResult result =
         Watching.is(scenario)

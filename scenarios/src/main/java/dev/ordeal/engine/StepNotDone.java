@@ -1,12 +1,11 @@
 package dev.ordeal.engine;
 
-import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.PriorFailover;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.FaultMark;
-import dev.ordeal.language.Step;
+import dev.ordeal.evidence.NotedFact;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,11 +29,6 @@ record StepNotDone(
     targets = List.copyOf(targets);
   }
 
-  /** The text of the note for a skipped step. */
-  static String skipped(Step step, String why) {
-    return CoverageNotes.skipped(step.text(), why);
-  }
-
   /** All deviations of a run in chronological order. */
   static List<StepNotDone> in(Run run) {
     Evidence evidence = run.evidence();
@@ -46,7 +40,7 @@ record StepNotDone(
     Stream<StepNotDone> steps =
         evidence
             .of(Event.Note.class)
-            .filter(note -> CoverageNotes.skippedStep(note).isPresent())
+            .filter(note -> note.states(NotedFact.StepSkipped.class))
             .map(note -> new StepNotDone(note.atNs(), note.atNs(), true, List.of(), note.words()));
     return Stream.of(faults(evidence).stream().flatMap(Marked::notDone), steps, failover)
         .flatMap(deviations -> deviations)

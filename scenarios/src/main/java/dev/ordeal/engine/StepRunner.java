@@ -3,6 +3,7 @@ package dev.ordeal.engine;
 import dev.ordeal.environment.running.Operation;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
@@ -106,12 +107,12 @@ final class StepRunner implements AutoCloseable {
       };
     } catch (UnresolvedTarget unresolved) {
       if (skipsMissingTargets) {
-        run.note(StepNotDone.skipped(step, EvidenceText.of(unresolved)));
+        run.note(new NotedFact.StepSkipped(step.text(), EvidenceText.of(unresolved)));
         return StepResult.met();
       }
       int id = marks.next();
-      marks.put(id, yamlName(step), List.of(), FaultMark.ASKED, "", step.text());
-      marks.put(id, yamlName(step), List.of(), FaultMark.FAILED, "", EvidenceText.of(unresolved));
+      marks.put(id, step.verb(), List.of(), FaultMark.ASKED, "", step.text());
+      marks.put(id, step.verb(), List.of(), FaultMark.FAILED, "", EvidenceText.of(unresolved));
       return StepResult.met();
     }
   }
@@ -200,10 +201,5 @@ final class StepRunner implements AutoCloseable {
       run.note("there is no sensor " + off.sensor() + " on " + off.target() + " to switch off");
     }
     return StepResult.met();
-  }
-
-  /** The verb of a step, which is the first word of its text. */
-  private static String yamlName(Step step) {
-    return step.text().split("[ :]", 2)[0];
   }
 }

@@ -26,7 +26,7 @@ record Watching(RunContext run, Scenario scenario) {
   /** An interruption is the regular end. */
   void watch() {
     Step step = scenario.steps().getFirst();
-    run.recorder().record(new Event.StepStarted(run.nowNs(), 0, "watch"));
+    run.recorder().record(new Event.StepStarted(run.nowNs(), 0, "watch", "watch"));
     mark(FaultMark.ASKED);
     mark(FaultMark.APPLIED);
     run.interruption().pauseUntilRequest(step.after().atLeast());

@@ -254,7 +254,9 @@ public final class EnvironmentHost implements ControlServer.Handler, Recorder {
     return answerEvents(
         sender,
         () -> {
-          record(new Event.StepStarted(nowNs(), steps.getAndIncrement(), step.get().text()));
+          record(
+              new Event.StepStarted(
+                  nowNs(), steps.getAndIncrement(), step.get().text(), step.get().verb()));
           hosted.session().run(step.get());
         });
   }

@@ -1,7 +1,5 @@
 package dev.ordeal.language;
 
-import dev.ordeal.analysis.CoverageNotes;
-import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.configuration.ProxyModel.Unsimulated;
@@ -12,6 +10,8 @@ import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.plan.Versions;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.NotedFact;
+import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Scalars;
 import java.util.ArrayDeque;
@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +31,6 @@ import java.util.stream.Stream;
  * @param sessions the number of concurrent sessions from which it has an effect
  */
 public record ModelGap(Capability component, String setting, int sessions) {
-  private static final Pattern NOTE = Pattern.compile("not modeled \\(([a-z-]+)\\): (.+)");
-
   static List<ModelGap> of(Scenario scenario, EnvironmentKind kind) {
     List<ConfiguredSetting> settings = ConfiguredSetting.of(scenario);
     List<ModelGap> gaps = new ArrayList<>();
@@ -89,21 +85,19 @@ public record ModelGap(Capability component, String setting, int sessions) {
   /** Those that a run has recorded; they also limit the promises of any other scenario. */
   public static Stream<ModelGap> recordedIn(Evidence evidence) {
     return evidence
-        .of(Event.Note.class)
-        .map(note -> NOTE.matcher(note.words()))
-        .filter(Matcher::matches)
+        .noted(NotedFact.NotModeled.class)
         .flatMap(note ->
             Stream.of(Capability.values())
-                .filter(component -> Scalars.word(component).equals(note.group(1)))
-                .map(component -> new ModelGap(component, note.group(2), 0)));
+                .filter(component -> Scalars.word(component).equals(note.component()))
+                .map(component -> new ModelGap(component, note.setting(), 0)));
   }
 
   /** Records the gaps that are certain to have an effect, and the safety facts that they hide. */
-  public static List<String> notes(List<ModelGap> gaps) {
+  public static List<Event.Note> notes(List<ModelGap> gaps) {
     List<ModelGap> certain = gaps.stream().filter(gap -> gap.sessions == 0).distinct().toList();
-    List<String> notes = new ArrayList<>();
-    certain.forEach(gap ->
-        notes.add("not modeled (%s): %s".formatted(Scalars.word(gap.component), gap.setting)));
+    List<NotedFact> notes = new ArrayList<>();
+    certain.forEach(
+        gap -> notes.add(new NotedFact.NotModeled(Scalars.word(gap.component), gap.setting)));
     for (SafetyFact fact : SafetyFact.values()) {
       String promise =
           switch (fact) {
@@ -116,9 +110,9 @@ public record ModelGap(Capability component, String setting, int sessions) {
           .map(ModelGap::setting)
           .reduce((one, other) -> one + ", " + other)
           .ifPresent(all ->
-              notes.add(CoverageNotes.notObservable(fact, "this run does not model " + all)));
+              notes.add(new NotedFact.NotObservable(fact, "this run does not model " + all)));
     }
-    return notes;
+    return notes.stream().map(fact -> new Event.Note(0, fact)).toList();
   }
 
   private static ModelGap of(Unsimulated directive) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 /**
  * One step of a scenario.
  *
+ * @param verb its key in the file: {@code power-off}
  * @param text the step on one line, for progress and evidence: {@code power-off leader}
  * @param after the delay after the end of the previous step; random if {@code atLeast} and {@code
  *     atMost} differ
@@ -15,6 +16,7 @@ import java.util.Optional;
  */
 public record Step(
     Position position,
+    String verb,
     String text,
     Pause after,
     boolean inBackground,

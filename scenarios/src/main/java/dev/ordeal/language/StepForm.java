@@ -144,6 +144,7 @@ final class StepForm implements Shape<Step> {
     }
     return new Step(
         entry.value().position(),
+        verb.name(),
         text,
         after,
         values.get(BACKGROUND, false),

@@ -2,6 +2,7 @@ package dev.ordeal.terminal;
 
 import dev.ordeal.analysis.FaultMarkText;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Event.FaultMarked.Reason;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.world.DurationText;
 import java.util.List;
@@ -49,9 +50,7 @@ public final class EventText {
    * mechanism is shown once, when the fault is applied.
    */
   private static Optional<String> fault(Event.FaultMarked fault) {
-    boolean silent =
-        fault.mark() == FaultMark.ASKED
-            || (fault.mark() == FaultMark.HEALED && fault.words().equals("nothing to heal"));
+    boolean silent = fault.mark() == FaultMark.ASKED || fault.has(Reason.NOTHING_TO_HEAL);
     if (silent) {
       return Optional.empty();
     }

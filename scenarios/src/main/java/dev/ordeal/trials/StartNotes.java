@@ -1,7 +1,7 @@
 package dev.ordeal.trials;
 
-import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Phase;
 import java.util.HashSet;
 import java.util.Set;
@@ -25,7 +25,7 @@ public final class StartNotes implements Consumer<Event> {
     if (event instanceof Event.PhaseStarted started) {
       isStarting = started.phase() == Phase.START;
     } else if (event instanceof Event.Note note
-        && (isStarting || CoverageNotes.isUnmaskedSecret(note))
+        && (isStarting || note.states(NotedFact.SecretUnmasked.class))
         && printed.add(note.words())) {
       print.accept("note: " + note.words());
     }

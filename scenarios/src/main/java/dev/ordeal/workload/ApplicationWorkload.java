@@ -1,12 +1,12 @@
 package dev.ordeal.workload;
 
 import dev.ordeal.analysis.Degradation;
-import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.running.ApplicationCalls;
 import dev.ordeal.environment.running.RowSummary;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.world.Moment;
@@ -124,7 +124,7 @@ public final class ApplicationWorkload {
               recorder.record(
                   new Event.ApplicationRows(recorder.nowNs(), rows.present(), rows.twice())));
     } catch (EnvironmentFailed e) {
-      note(ApplicationWrites.READ_BACK_FAILED, e);
+      recorder.record(new Event.Note(recorder.nowNs(), new NotedFact.ReadBackFailed(reason(e))));
     }
   }
 
@@ -133,12 +133,12 @@ public final class ApplicationWorkload {
     try (calls) {
       logs.accept(calls::collectLogs);
     } catch (EnvironmentFailed | UncheckedIOException e) {
-      note("could not close the application: ", e);
+      recorder.record(
+          new Event.Note(recorder.nowNs(), "could not close the application: " + reason(e)));
     }
   }
 
-  private void note(String what, RuntimeException failure) {
-    recorder.record(
-        new Event.Note(recorder.nowNs(), what + shortened(String.valueOf(failure.getMessage()))));
+  private static String reason(RuntimeException failure) {
+    return shortened(String.valueOf(failure.getMessage()));
   }
 }

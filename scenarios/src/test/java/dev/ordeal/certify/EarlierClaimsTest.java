@@ -3,7 +3,6 @@ package dev.ordeal.certify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.analysis.Run;
-import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Runs;
@@ -12,6 +11,7 @@ import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.Phase;
+import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.safety.Found;
 import dev.ordeal.safety.Safety;
 import java.time.Duration;

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.analysis.CoverageNotes;
-import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.cli.options.ChosenEnvironment;
 import dev.ordeal.cli.options.LibraryNames;
 import dev.ordeal.containers.configuration.ImportedHaproxyConfiguration;
 import dev.ordeal.engine.RunCaveats;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.junit.ScenarioTests;
 import dev.ordeal.language.Applicability;
 import dev.ordeal.language.Applicability.Decision;
@@ -217,7 +219,7 @@ class NeedsTest {
     String without = scenario(IMPORTING, "wait: 1s", NO_LOSS);
     assertThat(Called.with("validate", without).output()).contains("`pooler: on`");
     assertThat(RunCaveats.planned(read(without), false))
-        .contains(CoverageNotes.notTested("the pooler behind haproxy.cfg"));
+        .contains(new Event.Note(0, new NotedFact.NotTested("the pooler behind haproxy.cfg")));
     Scenario pooled = read(scenario(IMPORTING + ", pooler: on", "wait: 1s", NO_LOSS));
     assertThat(RunCaveats.planned(pooled, false)).isEmpty();
     assertThat(

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.analysis.CoverageNotes;
-import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.cli.results.JudgedRun;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.language.ModelGap;
 import dev.ordeal.language.Scenario;

@@ -30,7 +30,7 @@ class PriorFailoverTest {
         .appends("node1", 0, commitsUntilMs, 50, 1)
         .failing(commitsUntilMs, 12_000, 50, ClientOutcome.DEFINITE)
         .appends("node2", 12_000, 15_000, 50, 2)
-        .add(new Event.StepStarted(10_000_000_000L, 1, "expect leader"))
+        .add(new Event.StepStarted(10_000_000_000L, 1, "expect leader", "expect"))
         .add(new Event.StepEnded(12_000_000_000L, 1, true, ""))
         .ended(15_000);
   }

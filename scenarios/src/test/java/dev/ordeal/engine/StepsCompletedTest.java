@@ -7,6 +7,7 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.RunDescription;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class StepsCompletedTest {
-  private static final Event STARTED = new Event.StepStarted(1, 0, "expect leader");
+  private static final Event STARTED = new Event.StepStarted(1, 0, "expect leader", "expect");
   private static final Event DONE = new Event.StepEnded(2, 0, true, "");
   private static final Event MISSED =
       new Event.StepEnded(2, 0, false, "not within 5 s: node1 held the leader key");
@@ -57,11 +58,10 @@ class StepsCompletedTest {
   }
 
   @Test
-  void a_missed_step_after_a_skipped_one_is_inconclusive_in_old_and_new_evidence() {
-    for (String prefix : List.of("skipped", "left out")) {
-      Event note = new Event.Note(0, prefix + " `pause leader`: no running member matches");
-      assertThat(verdict(note, STARTED, MISSED, END).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
-    }
+  void a_missed_step_after_a_skipped_one_is_inconclusive() {
+    Event note =
+        new Event.Note(0, new NotedFact.StepSkipped("pause leader", "no running member matches"));
+    assertThat(verdict(note, STARTED, MISSED, END).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     Event other = new Event.Note(0, "nothing to heal at node1");
     assertThat(verdict(other, STARTED, MISSED, END).outcome()).isEqualTo(Outcome.FAIL);
   }
@@ -69,7 +69,7 @@ class StepsCompletedTest {
   /** No step follows a missed one except the settling at the end. */
   @Test
   void a_missed_step_and_a_failed_settling_are_both_reported() {
-    Event settles = new Event.StepStarted(3, 17, "settle");
+    Event settles = new Event.StepStarted(3, 17, "settle", "settle");
     Event unsettled = new Event.StepEnded(4, 17, false, "node3 does not stream from node1");
     Verdict verdict = verdict(STARTED, MISSED, settles, unsettled, END);
     assertThat(verdict.outcome()).isEqualTo(Outcome.FAIL);
@@ -115,7 +115,7 @@ class StepsCompletedTest {
     Event applied = mark(1, 1, FaultMark.APPLIED, "");
     Event notHealed = mark(3, 1, FaultMark.FAILED, "could not be healed");
     Event settling = new Event.PhaseStarted(4, Phase.SETTLE);
-    Event settles = new Event.StepStarted(4, 17, "settle");
+    Event settles = new Event.StepStarted(4, 17, "settle", "settle");
     Event unsettled = new Event.StepEnded(5, 17, false, "node3 does not stream from node1");
     assertThat(verdict(NOT_APPLIED, settling, settles, unsettled, END).outcome())
         .isEqualTo(Outcome.FAIL);

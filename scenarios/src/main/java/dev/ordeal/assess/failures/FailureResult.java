@@ -1,7 +1,6 @@
 package dev.ordeal.assess.failures;
 
 import dev.ordeal.checks.Outcome;
-import dev.ordeal.environment.fault.FillDisk;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +14,7 @@ import java.util.Optional;
  * @param commitTime the median before the fault
  * @param proxySessions how many remained at the end, in HAProxy's fullest section
  * @param remarks why it is inconclusive, or may be distorted
+ * @param gap why a verdict is inconclusive, whatever the outcome; empty if none is
  */
 public record FailureResult(
     StandardFailure failure,
@@ -32,14 +32,18 @@ public record FailureResult(
     Optional<Long> proxySessions,
     Timings timings,
     List<String> remarks,
-    List<String> notTested) {
+    List<String> notTested,
+    Optional<Gap> gap) {
+  /** The causes of an inconclusive verdict that an assessment tells apart. */
+  public enum Gap {
+    NO_VOLUME,
+    OTHER
+  }
 
   /** Why the failure does not apply, if only the running cluster could show that. */
   public Optional<String> reasonToSkip() {
-    return Optional.of("the data directory " + FillDisk.NO_VOLUME)
-        .filter(_ ->
-            outcome == Outcome.INCONCLUSIVE
-                && remarks.stream().anyMatch(remark -> remark.contains(FillDisk.NO_VOLUME)));
+    return gap.filter(cause -> cause == Gap.NO_VOLUME && outcome == Outcome.INCONCLUSIVE)
+        .map(_ -> "the data directory is not on a volume");
   }
 
   /** Empty if the outage is unknown or only a lower bound. */
@@ -67,7 +71,7 @@ public record FailureResult(
   /** Whether the absence of a harm was observed. */
   public boolean rulesOut(Harm harm) {
     return !has(harm)
-        && remarks.stream().noneMatch(remark -> remark.startsWith(RunReading.INCONCLUSIVE))
+        && gap.isEmpty()
         && switch (harm) {
           case LOST_WRITES ->
               lostWrites.isPresent() && !lostWritesAtLeast.orElse(false) && !has(Harm.NO_WRITES);

@@ -9,6 +9,7 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Event.FaultMarked.Reason;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.safety.ObservedFact;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
 
 /** Reads the result of a standard failure from the evidence and the verdicts of its run. */
 public final class RunReading {
-  static final String INCONCLUSIVE = "inconclusive: ";
   private static final String READ_ONLY = "25006";
 
   private final Run run;
@@ -73,7 +73,7 @@ public final class RunReading {
     List<String> remarks = new ArrayList<>();
     judgement.verdicts().stream()
         .filter(each -> each.outcome() == Outcome.INCONCLUSIVE)
-        .map(each -> INCONCLUSIVE + each.words())
+        .map(each -> "inconclusive: " + each.words())
         .limit(1)
         .forEach(remarks::add);
     judgement.verdicts().stream()
@@ -105,7 +105,18 @@ public final class RunReading {
             .max(Long::compare),
         timings,
         remarks,
-        safety.notTested());
+        safety.notTested(),
+        gap());
+  }
+
+  private Optional<FailureResult.Gap> gap() {
+    if (judgement.verdicts().stream().noneMatch(each -> each.outcome() == Outcome.INCONCLUSIVE)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        run.evidence().of(Event.FaultMarked.class).anyMatch(mark -> mark.has(Reason.NO_VOLUME))
+            ? FailureResult.Gap.NO_VOLUME
+            : FailureResult.Gap.OTHER);
   }
 
   private boolean areTimingsKnown(Timings timings) {
@@ -143,7 +154,7 @@ public final class RunReading {
   private Stream<Event.StepEnded> ended(String verb) {
     return run.evidence()
         .of(Event.StepStarted.class)
-        .filter(step -> step.text().startsWith(verb))
+        .filter(step -> step.verb().equals(Optional.of(verb)))
         .flatMap(step -> steps.stream().filter(end -> end.index() == step.index()));
   }
 
@@ -152,7 +163,7 @@ public final class RunReading {
   }
 
   private Optional<Boolean> recovered() {
-    return ended("settle")
+    return ended(Event.StepStarted.SETTLE)
         .filter(end -> end.done() || (end.failed() && isBroken(StepsCompleted.PROMISE)))
         .findFirst()
         .map(Event.StepEnded::done);

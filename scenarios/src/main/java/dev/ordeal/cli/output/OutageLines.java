@@ -1,8 +1,8 @@
 package dev.ordeal.cli.output;
 
-import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.World;
@@ -35,7 +35,7 @@ public final class OutageLines implements Consumer<Event> {
       error = operation.error().map(name -> " (last error: " + name + ")").orElse("");
     }
     switch (event) {
-      case Event.Note note when writtenNs < 0 || CoverageNotes.isUnmaskedSecret(note) ->
+      case Event.Note note when writtenNs < 0 || note.states(NotedFact.SecretUnmasked.class) ->
           print("note: " + note.words());
       case Event.StepStarted step when step.index() == 0 ->
           print("watching: cause the failover now; Ctrl-C ends the observation");

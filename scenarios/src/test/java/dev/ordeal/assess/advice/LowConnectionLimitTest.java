@@ -52,7 +52,8 @@ class LowConnectionLimitTest {
             Optional.ofNullable(left),
             Timings.of(subject.plan()),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     assertThat(
             Weakness.in(
                 new Situation(

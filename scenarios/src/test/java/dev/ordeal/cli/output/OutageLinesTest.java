@@ -2,9 +2,9 @@ package dev.ordeal.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.world.RealWorld;
 import java.io.PrintWriter;
@@ -36,10 +36,10 @@ class OutageLinesTest {
   void after_the_first_write_only_a_remaining_secret_is_noted() {
     var printed = new StringWriter();
     var lines = new OutageLines(new PrintWriter(printed), RealWorld.of(1));
-    String secret = CoverageNotes.unmaskedSecret(List.of("the events"));
+    var secret = new NotedFact.SecretUnmasked(List.of("the events"));
 
     List.of(WRITE, new Event.Note(2, "a detail"), new Event.Note(3, secret)).forEach(lines);
 
-    assertThat(printed.toString()).contains(secret).doesNotContain("a detail");
+    assertThat(printed.toString()).contains(secret.words()).doesNotContain("a detail");
   }
 }

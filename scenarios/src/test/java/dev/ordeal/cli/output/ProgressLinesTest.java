@@ -26,6 +26,7 @@ class ProgressLinesTest {
         .map(text ->
             new Step(
                 new Position("", 1, 1),
+                "wait",
                 text,
                 Step.Pause.NONE,
                 false,
@@ -37,7 +38,8 @@ class ProgressLinesTest {
   private void printProgress(boolean terminal) {
     var lines = new ProgressLines(new EscapingPrinter(printed, false), terminal, STEPS);
     lines.accept(new Event.PhaseStarted(0, Phase.FAULTS));
-    lines.accept(new Event.StepStarted(500_000_000, 0, "reconfigure:\n  a: \u001b[2J"));
+    lines.accept(
+        new Event.StepStarted(500_000_000, 0, "reconfigure:\n  a: \u001b[2J", "reconfigure"));
     lines.end();
   }
 
@@ -69,10 +71,10 @@ class ProgressLinesTest {
     live.accept(new Event.PhaseStarted(0, Phase.WARM_UP));
     assertThat(live.text(0, 200)).endsWith("| warming up | next: reconfigure: a");
     live.accept(new Event.PhaseStarted(0, Phase.FAULTS));
-    live.accept(new Event.StepStarted(0, 0, "reconfigure: a"));
+    live.accept(new Event.StepStarted(0, 0, "reconfigure: a", "reconfigure"));
     live.accept(new Event.StepEnded(0, 0, true, ""));
     assertThat(live.text(0, 200)).endsWith("| between steps | next: wait: 2s");
-    live.accept(new Event.StepStarted(0, 1, "wait: 2s"));
+    live.accept(new Event.StepStarted(0, 1, "wait: 2s", "wait"));
     assertThat(live.text(0, 200)).endsWith("| step 2 of 2: wait: 2s | next: healing all faults");
     live.accept(new Event.PhaseStarted(0, Phase.SETTLE));
     live.accept(new Event.StepEnded(0, 1, true, ""));

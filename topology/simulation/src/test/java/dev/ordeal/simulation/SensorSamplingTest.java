@@ -187,8 +187,8 @@ final class SensorSamplingTest {
   @Test
   void other_events_do_not_raise_the_sampling_rate() {
     List<Long> longest =
-        longest(
-            (_, sensors, nowNs) -> sensors.onEvent(new Event.StepStarted(nowNs, 0, "wait: 1s")));
+        longest((_, sensors, nowNs) ->
+            sensors.onEvent(new Event.StepStarted(nowNs, 0, "wait: 1s", "wait")));
     assertThat(longest.get(1)).isBetween(75_000_000L, 85_000_000L);
   }
 }

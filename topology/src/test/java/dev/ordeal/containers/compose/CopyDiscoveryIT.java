@@ -14,6 +14,7 @@ import dev.ordeal.environment.running.Environment;
 import dev.ordeal.environment.running.Operation;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.LeaderSource;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.ProxyChecks;
 import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.names.NodeName;
@@ -172,7 +173,7 @@ class CopyDiscoveryIT {
     try (Environment copy = copy("not-tested: the virtual address")) {
       copy.start();
       name = copy.access().name();
-      assertThat(copy.notes()).contains("not tested: the virtual address");
+      assertThat(copy.limitations()).contains(new NotedFact.NotTested("the virtual address"));
 
       assertThat(copy.probes().leaderSource()).isEqualTo(LeaderSource.STORE);
       NodeName leader = copy.probes().cluster(LIMIT).leader().orElseThrow();

@@ -1,6 +1,5 @@
 package dev.ordeal.containers.compose;
 
-import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.containers.application.ApplicationHost;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.ContainerNames;
@@ -11,12 +10,13 @@ import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
-import dev.ordeal.environment.fault.FillDisk;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Access;
+import dev.ordeal.environment.running.NoDataVolume;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.live.Logins;
 import dev.ordeal.live.discovery.DeclaredCluster;
 import dev.ordeal.live.discovery.DiscoveredCopy;
@@ -61,6 +61,7 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
 
   private @Nullable Discovery discovery;
   private volatile List<String> surveyNotes = List.of();
+  private volatile List<String> surveyUntested = List.of();
 
   private record Discovery(RunningCopy copy, Survey survey, DeclaredCluster cluster) {}
 
@@ -108,15 +109,20 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
   private void confirm(Wait wait) {
     Discovery known = Objects.requireNonNull(discovery);
     surveyNotes = known.survey().confirm(known.cluster(), wait);
+    surveyUntested = known.survey().untested();
     // The helpers' processes would be in the services during the run.
     known.copy().inspector.removeIdleHelpers();
   }
 
   @Override
   public List<String> notes() {
-    return Stream.concat(
-            Stream.concat(super.notes().stream(), surveyNotes.stream()),
-            containers().untested().stream().map(CoverageNotes::notTested))
+    return Stream.concat(super.notes().stream(), surveyNotes.stream()).toList();
+  }
+
+  @Override
+  public List<NotedFact> limitations() {
+    return Stream.concat(surveyUntested.stream(), containers().untested().stream())
+        .<NotedFact>map(NotedFact.NotTested::new)
         .toList();
   }
 
@@ -270,9 +276,9 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
       return containers()
           .volumeFolder(node, Path.of(folder))
           .orElseThrow(() ->
-              new IllegalArgumentException(
-                  "data directory %s of %s %s; mount one there in the Compose file"
-                      .formatted(folder, node, FillDisk.NO_VOLUME)));
+              new NoDataVolume(
+                  "data directory %s of %s is not on a volume; mount one there in the Compose file"
+                      .formatted(folder, node)));
     } catch (SQLException e) {
       throw new IllegalArgumentException(
           "could not query the data directory of %s: %s".formatted(node, e.getMessage()), e);

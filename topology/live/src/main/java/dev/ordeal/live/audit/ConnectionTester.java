@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Optional;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
 
@@ -28,14 +29,25 @@ record ConnectionTester(Recorder recorder, String purpose) {
   }
 
   void mustPass(NodeName member, String description, Attempt attempt) {
-    test(member, description, true, attempt);
+    test(member, description, true, Optional.empty(), attempt);
   }
 
   void mustFail(NodeName member, String description, Attempt attempt) {
-    test(member, description, false, attempt);
+    test(member, description, false, Optional.empty(), attempt);
   }
 
-  private void test(NodeName member, String description, boolean legitimate, Attempt attempt) {
+  /** The connection of an address that has {@code limit} connections already. */
+  void mustFailBeyond(NodeName member, int limit, Attempt attempt) {
+    String description = "connection number %d of one address".formatted(limit + 1);
+    test(member, description, false, Optional.of(limit), attempt);
+  }
+
+  private void test(
+      NodeName member,
+      String description,
+      boolean legitimate,
+      Optional<Integer> beyondLimit,
+      Attempt attempt) {
     Admission result = Admission.ACCEPTED;
     String error = "";
     try {
@@ -46,7 +58,14 @@ record ConnectionTester(Recorder recorder, String purpose) {
     }
     recorder.record(
         new Event.ConnectionTest(
-            recorder.nowNs(), purpose, member.value(), description, legitimate, result, error));
+            recorder.nowNs(),
+            purpose,
+            member.value(),
+            description,
+            legitimate,
+            result,
+            error,
+            beyondLimit));
   }
 
   /**

@@ -63,8 +63,7 @@ public record FilterAudit(EnvironmentPlan plan, Addresses addresses) {
               ConnectionTester.exchange(open.getLast(), port, FirstMessages.startup());
             }
           });
-      tester.mustFail(
-          proxy, Event.ConnectionTest.attemptBeyond(limit), sending(port, FirstMessages.startup()));
+      tester.mustFailBeyond(proxy, limit, sending(port, FirstMessages.startup()));
       Endpoint link =
           addresses.listen(new Link(Link.CLIENTS, proxy.value(), ServicePorts.PROXY_PRIMARY));
       tester.mustPass(

@@ -153,7 +153,7 @@ record Cluster(List<SeenService> nodes) {
     for (SeenService node : nodes) {
       unusable(node).or(() -> ofServer(node)).ifPresent(obstacles::add);
       node.patroni().flatMap(patroni -> ofAgent(node, patroni)).ifPresent(obstacles::add);
-      missingAgent(node, "").ifPresent(obstacles::add);
+      missingAgent(node).ifPresent(obstacles::add);
     }
     List<SeenService> primaries = nodes.stream().filter(SeenService::isPrimary).toList();
     if (primaries.size() != 1 && nodes.stream().allMatch(node -> node.facts().isPresent())) {
@@ -174,7 +174,7 @@ record Cluster(List<SeenService> nodes) {
   }
 
   /** repmgrd is started only after the server runs and is registered. */
-  Optional<Obstacle> missingAgent(SeenService node, String note) {
+  Optional<Obstacle> missingAgent(SeenService node) {
     List<SeenService> managed = nodes.stream().filter(SeenService::isManaged).toList();
     boolean likely =
         node.scripted().stream().anyMatch(program -> new CommandLine(List.of(program)).isAgent())
@@ -187,7 +187,7 @@ record Cluster(List<SeenService> nodes) {
             Obstacle.doubt(
                 "`%s` has not started its agent".formatted(node.name()),
                 likely ? Startup.FOR_NODE : FOR_AGENT,
-                note))
+                ""))
         .filter(_ -> possible && !node.isManaged());
   }
 

@@ -1,6 +1,5 @@
 package dev.ordeal.live.discovery;
 
-import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.live.discovery.SeenService.Port;
 import dev.ordeal.names.NodeName;
@@ -31,9 +30,7 @@ record CopyFit(DeclaredCluster cluster, List<SeenService> services) {
         found.add(
             wrongPort(node, ServicePorts.REST, "Patroni", "patroni")
                 .map(reason -> note(reason + ", where no fault reaches it; " + HINT)));
-        String note =
-            CoverageNotes.notTested("failover to " + node + ", where no agent had started");
-        found.add(new Cluster(nodes).missingAgent(seen(node), note));
+        found.add(new Cluster(nodes).missingAgent(seen(node)));
       }
     }
     for (NodeName proxy : cluster.plan().proxyNames()) {
@@ -99,6 +96,16 @@ record CopyFit(DeclaredCluster cluster, List<SeenService> services) {
 
   private static Optional<String> keys(SeenService service) {
     return service.patroni().flatMap(SeenPatroni::keyPrefix);
+  }
+
+  /** What a run cannot test if it begins now. */
+  List<String> untested() {
+    var all = new Cluster(cluster.plan().nodes().stream().map(this::seen).toList());
+    return cluster.plan().nodes().stream()
+        .filter(node -> seen(node).server().flatMap(SeenServer::port).isPresent())
+        .filter(node -> all.missingAgent(seen(node)).isPresent())
+        .map(node -> "failover to " + node + ", where no agent had started")
+        .toList();
   }
 
   private static Obstacle refusal(String reason) {

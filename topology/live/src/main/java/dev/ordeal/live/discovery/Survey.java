@@ -46,6 +46,7 @@ public final class Survey {
   private final StartProgress assessment = new StartProgress();
   private final Patience patience = new Patience();
   private List<String> notes = List.of();
+  private List<String> untested = List.of();
   private int failedLooks;
 
   /**
@@ -119,6 +120,11 @@ public final class Survey {
     return notes;
   }
 
+  /** What a run cannot test on the copy that was confirmed last. */
+  public List<String> untested() {
+    return untested;
+  }
+
   private void confirm(DeclaredCluster cluster, Wait wait, Consumer<Logins> whenReady) {
     var found = new RunLogins(cluster, copy, logins);
     await(
@@ -135,6 +141,7 @@ public final class Survey {
           }
           var outcome = patience.judge(obstacles, Duration.ofNanos(world.monotonic().nanos()));
           notes = outcome.notes();
+          untested = fit.untested();
           if (outcome.isClear()) {
             whenReady.accept(found.logins());
           } else if (!outcome.refusals().isEmpty()) {

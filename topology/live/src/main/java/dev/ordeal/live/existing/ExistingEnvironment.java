@@ -1,7 +1,5 @@
 package dev.ordeal.live.existing;
 
-import dev.ordeal.analysis.CoverageNotes;
-import dev.ordeal.analysis.SafetyFact;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
@@ -20,6 +18,8 @@ import dev.ordeal.environment.running.Faults;
 import dev.ordeal.environment.running.Operations;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.environment.running.Sessions;
+import dev.ordeal.evidence.NotedFact;
+import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.live.LiveStores;
 import dev.ordeal.live.application.SqlCommand;
 import dev.ordeal.live.network.Endpoint;
@@ -278,13 +278,18 @@ public final class ExistingEnvironment implements Environment {
               .map(member -> member.getKey() + " is " + member.getValue().postgresql())
               .collect(Collectors.joining(", ")));
       notes.addAll(live.notes());
-    } else {
-      notes.add(
-          CoverageNotes.notObservable(
-              SafetyFact.TWO_PRIMARIES, "the nodes are not known; add --node or --patroni"));
-      notes.add(CoverageNotes.notTested("the routing"));
     }
     return notes;
+  }
+
+  @Override
+  public List<NotedFact> limitations() {
+    return probes() instanceof LiveProbes
+        ? List.of()
+        : List.of(
+            new NotedFact.NotObservable(
+                SafetyFact.TWO_PRIMARIES, "the nodes are not known; add --node or --patroni"),
+            new NotedFact.NotTested("the routing"));
   }
 
   @Override

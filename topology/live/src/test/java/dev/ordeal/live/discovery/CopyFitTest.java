@@ -60,9 +60,9 @@ class CopyFitTest {
         .extracting(Obstacle::reason)
         .containsExactly("`west` has not started its agent");
     assertThat(after(120).isClear()).isTrue();
-    assertThat(after(120).notes())
-        .containsExactly("not tested: failover to west, where no agent had started");
+    assertThat(fit().untested()).containsExactly("failover to west, where no agent had started");
     west.runs("repmgrd");
+    assertThat(fit().untested()).isEmpty();
     assertThat(after(0).isClear()).isTrue();
   }
 
@@ -95,10 +95,14 @@ class CopyFitTest {
     assertThat(outcome.notes()).hasSize(2);
   }
 
-  private Patience.Outcome after(int seconds, Service... others) {
+  private CopyFit fit(Service... others) {
     List<SeenService> seen =
         Stream.concat(Stream.of(east, west, door), Stream.of(others)).map(Service::seen).toList();
-    List<Obstacle> obstacles = new CopyFit(Declared.cluster(folder, "", "door"), seen).obstacles();
+    return new CopyFit(Declared.cluster(folder, "", "door"), seen);
+  }
+
+  private Patience.Outcome after(int seconds, Service... others) {
+    List<Obstacle> obstacles = fit(others).obstacles();
     var patience = new Patience();
     patience.judge(obstacles, Duration.ZERO);
     return patience.judge(obstacles, Duration.ofSeconds(seconds));

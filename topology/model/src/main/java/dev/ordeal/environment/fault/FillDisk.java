@@ -7,9 +7,6 @@ import dev.ordeal.names.NodeName;
  * ballast file fills the size-limited volume. Healed by removing the file.
  */
 public record FillDisk(NodeName node) implements Fault.OnNode {
-  /** Part of the message if a node cannot have this fault. */
-  public static final String NO_VOLUME = "is not on a volume";
-
   @Override
   public FaultType type() {
     return FaultType.FILL_DISK;

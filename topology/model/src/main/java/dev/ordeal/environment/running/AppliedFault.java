@@ -1,6 +1,7 @@
 package dev.ordeal.environment.running;
 
 import dev.ordeal.environment.fault.Fault;
+import dev.ordeal.evidence.Event.FaultMarked.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,11 @@ public interface AppliedFault {
    * @return a description of how it was healed, and whether that needed force
    */
   String heal();
+
+  /** What {@link #heal} would amount to now, if the evidence distinguishes that. */
+  default Optional<Reason> healing() {
+    return Optional.empty();
+  }
 
   /** Whether there is anything to heal: false for a reset, a killed backend, or once healed. */
   boolean inForce();

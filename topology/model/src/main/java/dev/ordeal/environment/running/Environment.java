@@ -9,6 +9,7 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
@@ -62,6 +63,11 @@ public interface Environment extends AutoCloseable {
 
   /** What users should know about the steady state, and what the sensors cannot see. */
   default List<String> notes() {
+    return List.of();
+  }
+
+  /** What a run here cannot test or observe; results state it. */
+  default List<NotedFact> limitations() {
     return List.of();
   }
 

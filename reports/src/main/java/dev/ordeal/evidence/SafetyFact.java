@@ -1,6 +1,6 @@
-package dev.ordeal.analysis;
+package dev.ordeal.evidence;
 
-/** What every run reports, whether or not it is promised. */
+/** What every run reports, whether or not it is promised. Evidence stores these names. */
 public enum SafetyFact {
   TIME_WITHOUT_WRITES("time without writes"),
   LOST_WRITES("lost writes"),
@@ -12,7 +12,6 @@ public enum SafetyFact {
     this.title = title;
   }
 
-  /** Part of stored evidence, so it cannot change. */
   public String title() {
     return title;
   }
