@@ -93,7 +93,7 @@ public final class AllureWriter {
       RunClock clock = RunClock.of(evidence, folder);
       Path scenario = runFolder.resolve(evidence.run().scenarioFile());
       var description =
-          new Description(
+          new ResultDescription(
               evidence,
               verdicts,
               expected,

@@ -66,7 +66,7 @@ final class CertificatePage {
         <body>
         """
             .formatted(Html.text(CertificateText.headline(certification)), styles()));
-    page.append(FirstPage.of(certification, signer));
+    page.append(CertificateSummary.of(certification, signer));
     var promises = new PromiseList(certification);
     if (promises.isLong()) {
       page.append("<section>\n").append(Html.heading("The promises in detail"));

@@ -57,7 +57,7 @@ public record LeaderWhenPossible(Duration within) implements Check {
   }
 
   /** A period without a primary, at the end of which {@code candidate} could have led. */
-  private record Vacancy(long fromNs, long toNs, Electorate.Candidate candidate) {
+  private record Vacancy(long fromNs, long toNs, ElectableNodes.Candidate candidate) {
     long lengthNs() {
       return toNs - fromNs;
     }
@@ -90,11 +90,11 @@ public record LeaderWhenPossible(Duration within) implements Check {
   }
 
   private static List<Vacancy> vacancies(Run run, List<Event.ElectionSample> samples) {
-    var electorate = new Electorate(run);
+    var electorate = new ElectableNodes(run);
     List<Vacancy> vacancies = new ArrayList<>();
     boolean wasPossible = false;
     for (Event.ElectionSample sample : samples) {
-      Optional<Electorate.Candidate> candidate = electorate.candidateAt(sample);
+      Optional<ElectableNodes.Candidate> candidate = electorate.candidateAt(sample);
       if (candidate.isPresent()) {
         boolean continues = wasPossible && isCalm(run, vacancies.getLast().toNs(), sample.atNs());
         long fromNs = continues ? vacancies.removeLast().fromNs() : sample.atNs();

@@ -22,7 +22,7 @@ final class PackedEvents {
 
   private Kind<?> newKind(Class<? extends Event> type) {
     Kind<?> kind =
-        Packing.ALL.stream()
+        EventPacking.ALL.stream()
             .filter(each -> each.kind() == type)
             .findFirst()
             .<Kind<?>>map(packing -> new Packed<>(numbered.size(), packing))
@@ -85,12 +85,12 @@ final class PackedEvents {
 
   /** The last column of a row is the index of its pattern. */
   private static final class Packed<T extends Event> extends Kind<T> {
-    private final Packing<T> packing;
+    private final EventPacking<T> packing;
     private final LongTable rows;
     private final List<T> patterns = new ArrayList<>();
     private final Map<T, Integer> indexes = new HashMap<>();
 
-    Packed(int number, Packing<T> packing) {
+    Packed(int number, EventPacking<T> packing) {
       super(number);
       this.packing = packing;
       rows = new LongTable(packing.width() + 1);

@@ -376,10 +376,10 @@ class CertificateTest {
         StoredCertificate.read(samples.resolve("patroni-power-loss-within-5s.json"))
             .certification();
     assertThat(reference.tested().versions()).containsKey("patroni");
-    assertThat(FirstPage.of(reference, key.publicKey()))
+    assertThat(CertificateSummary.of(reference, key.publicKey()))
         .doesNotContain("patroni 4.1.5")
         .contains("reference-agent 0.1.0", "badge shown\">shown<", "rejected for writes-out");
-    assertThat(FirstPage.of(patroni, key.publicKey())).contains("patroni 4.1.5");
+    assertThat(CertificateSummary.of(patroni, key.publicKey())).contains("patroni 4.1.5");
   }
 
   @Test

@@ -72,6 +72,6 @@ class PackedEventsTest {
     assertThat(packed.byKind())
         .isEqualTo(events.stream().collect(Collectors.groupingBy(Event::getClass)));
     assertThat(packed.byKind().keySet())
-        .containsAll(Packing.ALL.stream().<Class<?>>map(Packing::kind).toList());
+        .containsAll(EventPacking.ALL.stream().<Class<?>>map(EventPacking::kind).toList());
   }
 }

@@ -280,7 +280,7 @@ public final class ObjectiveReader {
       Optional<LocatedNode> replacement =
           switch (key) {
             case "environment" ->
-                objective.get(ENVIRONMENT).map(own -> OwnEnvironment.withPath(own, folder));
+                objective.get(ENVIRONMENT).map(own -> ObjectiveEnvironment.withPath(own, folder));
             case "promises" ->
                 objective
                     .get(PROMISES)

@@ -17,7 +17,7 @@ final class AbandonedPromotions implements ScheduleKind {
       boolean isRefused = randomSteps.random().nextBoolean();
       if (isRefused) {
         steps.add(
-            Vacancies.refusal(randomSteps.pick("every-node", "any-replica"), "promotions")
+            ElectionSteps.refusal(randomSteps.pick("every-node", "any-replica"), "promotions")
                 .lasting(lease.plusMillis(randomSteps.between(500, 8000))));
       }
       steps.add(

@@ -26,12 +26,12 @@ final class ForeignConfirmations implements ScheduleKind {
       steps.add(FaultKind.SWITCHOVER.generate(randomSteps));
     }
     steps.add(
-        Vacancies.replicationCut(
+        ElectionSteps.replicationCut(
             randomSteps.after(),
-            randomSteps.pick("every-node", Vacancies.standby(randomSteps)),
+            randomSteps.pick("every-node", ElectionSteps.standby(randomSteps)),
             randomSteps));
-    steps.addAll(Vacancies.failure(randomSteps.after(), "leader", randomSteps));
-    steps.add(Vacancies.calm(randomSteps));
+    steps.addAll(ElectionSteps.failure(randomSteps.after(), "leader", randomSteps));
+    steps.add(ElectionSteps.calm(randomSteps));
     return steps;
   }
 

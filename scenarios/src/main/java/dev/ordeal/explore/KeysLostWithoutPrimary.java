@@ -26,9 +26,9 @@ final class KeysLostWithoutPrimary implements ScheduleKind {
       steps.add(DraftStep.waiting(randomSteps.between(3, 6)));
     }
     steps.add(
-        DraftStep.once(Duration.ZERO, "remember", group("late", Vacancies.standby(randomSteps)))
+        DraftStep.once(Duration.ZERO, "remember", group("late", ElectionSteps.standby(randomSteps)))
             .asEssential());
-    steps.add(Vacancies.replicationCut(randomSteps.after(), "$late", randomSteps));
+    steps.add(ElectionSteps.replicationCut(randomSteps.after(), "$late", randomSteps));
     steps.add(DraftStep.waiting(randomSteps.between(2, 10)));
     if (randomSteps.random().nextBoolean()) {
       steps.add(down(randomSteps.pick("any-replica", "another-replica"), randomSteps));
@@ -44,7 +44,7 @@ final class KeysLostWithoutPrimary implements ScheduleKind {
           SuspectedLeader.lasting(randomSteps.soon(), "kill", agents, randomSteps, 200, 4000));
     }
     steps.addAll(changes);
-    steps.add(Vacancies.calm(randomSteps));
+    steps.add(ElectionSteps.calm(randomSteps));
     return steps;
   }
 

@@ -26,13 +26,13 @@ record LaggingCandidate(boolean isPreferred) implements ScheduleKind {
     steps.add(
         ScheduledOperations.step(
             "switchover", group("to", "$late"), ScheduledOperations.FAR_AHEAD));
-    steps.add(Vacancies.replicationCut(randomSteps.after(), "$late", randomSteps));
+    steps.add(ElectionSteps.replicationCut(randomSteps.after(), "$late", randomSteps));
     steps.add(
         DraftStep.once(
             Duration.ofSeconds(randomSteps.between(8, 15)),
             randomSteps.pick("power-off", "kill"),
             "leader"));
-    steps.add(Vacancies.calm(randomSteps));
+    steps.add(ElectionSteps.calm(randomSteps));
     return steps;
   }
 

@@ -15,7 +15,7 @@ record LastingFaults(ScheduleKind other) implements ScheduleKind {
       boolean stays = !step.verb().equals(DraftStep.AWAIT) && randomSteps.random().nextBoolean();
       steps.add(stays ? step.untilTheEnd() : step);
     }
-    steps.set(steps.size() - 1, Vacancies.calm(randomSteps));
+    steps.set(steps.size() - 1, ElectionSteps.calm(randomSteps));
     return steps;
   }
 }

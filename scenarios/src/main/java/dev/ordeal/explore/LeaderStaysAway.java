@@ -19,7 +19,7 @@ final class LeaderStaysAway implements ScheduleKind {
       steps.addAll(disturbance(randomSteps));
     }
     Duration after = randomSteps.random().nextBoolean() ? randomSteps.soon() : randomSteps.after();
-    steps.addAll(Vacancies.failure(after, "leader", randomSteps));
+    steps.addAll(ElectionSteps.failure(after, "leader", randomSteps));
     if (randomSteps.between(1, 3) == 1) {
       steps.add(DraftStep.anotherLeader(randomSteps.plan().agent().timeToLive().multipliedBy(3)));
       steps.add(
@@ -30,7 +30,7 @@ final class LeaderStaysAway implements ScheduleKind {
               Optional.of(randomSteps.duration()).filter(_ -> randomSteps.between(1, 4) > 1)));
       steps.add(DraftStep.waiting(10));
     }
-    steps.add(Vacancies.calm(randomSteps));
+    steps.add(ElectionSteps.calm(randomSteps));
     return steps;
   }
 
@@ -38,8 +38,9 @@ final class LeaderStaysAway implements ScheduleKind {
     Duration after = randomSteps.after();
     return switch (randomSteps.between(1, 6)) {
       case 1, 2 ->
-          List.of(Vacancies.replicationCut(after, Vacancies.standby(randomSteps), randomSteps));
-      case 3 -> List.of(Vacancies.replicationCut(after, "every-node", randomSteps));
+          List.of(
+              ElectionSteps.replicationCut(after, ElectionSteps.standby(randomSteps), randomSteps));
+      case 3 -> List.of(ElectionSteps.replicationCut(after, "every-node", randomSteps));
       case 4 ->
           List.of(
               DraftStep.once(
@@ -54,7 +55,7 @@ final class LeaderStaysAway implements ScheduleKind {
                       "postgresql",
                       "latency",
                       randomSteps.between(50, 800) + "ms")),
-              DraftStep.once(after, "restart-server", Vacancies.standby(randomSteps)));
+              DraftStep.once(after, "restart-server", ElectionSteps.standby(randomSteps)));
       case 5 -> List.of(FaultKind.SWITCHOVER.generate(randomSteps));
       default ->
           List.of(

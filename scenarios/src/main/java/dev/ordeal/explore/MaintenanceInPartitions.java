@@ -33,7 +33,7 @@ final class MaintenanceInPartitions implements ScheduleKind {
     if (randomSteps.between(1, 4) > 1) {
       steps.add(maintenance(randomSteps.duration(), "off"));
     }
-    steps.add(Vacancies.calm(randomSteps));
+    steps.add(ElectionSteps.calm(randomSteps));
     return steps;
   }
 
@@ -48,7 +48,7 @@ final class MaintenanceInPartitions implements ScheduleKind {
                   "cut",
                   SuspectedLeader.cut(node, SuspectedLeader.STORE, randomSteps, "dcs"));
           case 2 -> DraftStep.once(after, "power-off", node);
-          default -> Vacancies.isolation(after, node);
+          default -> ElectionSteps.isolation(after, node);
         };
     return randomSteps.between(1, 3) == 1 ? fault.lasting(randomSteps.duration()) : fault;
   }

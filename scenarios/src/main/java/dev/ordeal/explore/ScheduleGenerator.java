@@ -107,14 +107,15 @@ final class ScheduleGenerator {
     SequencedMap<String, Object> promises = promises(plan);
     if (version > 3) {
       promises.put(
-          LeaderWhenPossible.PROMISE, group("within", Quantity.text(Vacancies.bound(plan, steps))));
+          LeaderWhenPossible.PROMISE,
+          group("within", Quantity.text(ElectionSteps.bound(plan, steps))));
       if (plan.hasArchive()) {
         promises.put(ARCHIVE_COMPLETE, group());
       }
     }
     SequencedMap<String, Object> workload = workload(plan);
     workload.putAll(kind.workload());
-    if (version > 3 && Vacancies.endsWithCalm(plan, steps)) {
+    if (version > 3 && ElectionSteps.endsWithCalm(plan, steps)) {
       // The search for an order cannot handle as many unknown outcomes as a long outage gives.
       workload.remove("registers");
       promises.remove(LINEARIZABLE);

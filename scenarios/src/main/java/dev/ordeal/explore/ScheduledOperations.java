@@ -27,9 +27,9 @@ final class ScheduledOperations implements ScheduleKind {
       }
     }
     if (randomSteps.random().nextBoolean()) {
-      steps.addAll(Vacancies.failure(randomSteps.after(), "leader", randomSteps));
+      steps.addAll(ElectionSteps.failure(randomSteps.after(), "leader", randomSteps));
     }
-    steps.add(Vacancies.calm(randomSteps));
+    steps.add(ElectionSteps.calm(randomSteps));
     return steps;
   }
 

@@ -49,7 +49,7 @@ class CalmSchedulesTest {
   @EnumSource
   void samples_show_the_keys_and_the_nodes_without_changing_the_run(StoreKind store) {
     DraftScenario draft =
-        draft(store, Vacancies.isolation(Duration.ZERO, "leader"), DraftStep.waiting(15));
+        draft(store, ElectionSteps.isolation(Duration.ZERO, "leader"), DraftStep.waiting(15));
     ScheduleRun sampled = ScheduleRun.of(draft, 1, Set.of());
     ScheduleRun plain =
         ScheduleRun.of(
@@ -102,8 +102,8 @@ class CalmSchedulesTest {
     ScheduleRun run =
         run(
             REMEMBER,
-            Vacancies.refusal("every-node", "promotions"),
-            Vacancies.refusal("$old", "starts"),
+            ElectionSteps.refusal("every-node", "promotions"),
+            ElectionSteps.refusal("$old", "starts"),
             DraftStep.once(Duration.ZERO, "kill", group("server", "$old")),
             DraftStep.once(Duration.ofSeconds(3), "power-off", "$old"),
             DraftStep.waiting(12));

@@ -93,7 +93,7 @@ final class Lanes {
   }
 
   private List<Stretch> roles(String node) {
-    var states = new States();
+    var states = new StateTracker();
     run.evidence()
         .of(Event.ServerSample.class)
         .filter(sample -> sample.node().equals(node))
@@ -115,7 +115,7 @@ final class Lanes {
 
   /** Where the proxy sends writes. */
   private Lane proxy(String proxy) {
-    var states = new States();
+    var states = new StateTracker();
     var up = new TreeSet<String>();
     long atNs = -1;
     for (Event event : run.evidence().events()) {
@@ -141,7 +141,7 @@ final class Lanes {
     return new Lane(proxy, List.of(states.all()));
   }
 
-  private static void routes(States states, long atNs, Set<String> up) {
+  private static void routes(StateTracker states, long atNs, Set<String> up) {
     if (atNs >= 0) {
       states.add(
           atNs,
@@ -153,7 +153,7 @@ final class Lanes {
 
   /** Which members of the store answer. */
   private List<Stretch> store() {
-    var states = new States(STORE_GAP_NS);
+    var states = new StateTracker(STORE_GAP_NS);
     Map<String, Reach> members = new TreeMap<>();
     run.evidence()
         .of(Event.StoreProbe.class)

@@ -64,8 +64,8 @@ public final class SpareEnvironment implements AutoCloseable {
     }
   }
 
-  private Freezing freezing(ContainerEnvironment environment) {
-    return new Freezing(environment, new Wait(world, world.monotonic().plus(LIMIT)));
+  private EnvironmentFreezer freezing(ContainerEnvironment environment) {
+    return new EnvironmentFreezer(environment, new Wait(world, world.monotonic().plus(LIMIT)));
   }
 
   @Override

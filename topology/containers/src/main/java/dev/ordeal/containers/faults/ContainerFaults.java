@@ -90,8 +90,8 @@ public final class ContainerFaults implements Faults {
       case LimitCpu cpu -> limits.apply(cpu);
       case LimitMemory memory -> limits.apply(memory);
       case ForeignReceiver receiver -> ForeignReceiving.apply(context, receiver);
-      case CutDns dns -> NameFaults.hide(context, dns);
-      case ChangeAddress change -> NameFaults.move(context, change);
+      case CutDns dns -> DnsFaults.hide(context, dns);
+      case ChangeAddress change -> DnsFaults.move(context, change);
       case ConfigureAgent configure -> AgentConfiguring.apply(context, configure);
       case Skew skew -> ClockSkewing.apply(context, skew);
       case PromoteServer promote -> ServerPromoting.apply(context, promote);

@@ -7,7 +7,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.PortPurposes;
 import dev.ordeal.live.LiveStores;
 import dev.ordeal.live.sessions.ClientAddresses;
-import dev.ordeal.live.sessions.FirstMessages;
+import dev.ordeal.live.sessions.ProtocolGreetings;
 import dev.ordeal.live.store.LiveStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -173,9 +173,9 @@ final class LinkCheck {
     if (ServicePorts.carriesSql(link.port())) {
       var request = new ByteArrayOutputStream();
       if (ClientAddresses.areSentOn(plan, link)) {
-        request.writeBytes(FirstMessages.proxyHeader(ClientAddresses.of(0)));
+        request.writeBytes(ProtocolGreetings.proxyHeader(ClientAddresses.of(0)));
       }
-      request.writeBytes(FirstMessages.startup());
+      request.writeBytes(ProtocolGreetings.startup());
       return Optional.of(request.toByteArray());
     }
     boolean isHttp =
@@ -185,9 +185,9 @@ final class LinkCheck {
     boolean hasTls =
         plan.security().tls().isPresent() && (isHttp || store(context).hasTlsOn(link.port()));
     return (isHttp
-            ? Optional.of(FirstMessages.httpGet("/patroni"))
+            ? Optional.of(ProtocolGreetings.httpGet("/patroni"))
             : store(context).ping(plan, link.port()))
-        .map(plain -> hasTls ? FirstMessages.tlsHello() : plain);
+        .map(plain -> hasTls ? ProtocolGreetings.tlsHello() : plain);
   }
 
   private static LiveStore store(FaultContext context) {

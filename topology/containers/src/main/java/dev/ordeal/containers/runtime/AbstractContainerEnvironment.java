@@ -9,7 +9,7 @@ import dev.ordeal.containers.faults.FaultContext;
 import dev.ordeal.containers.faults.NetworkPlug;
 import dev.ordeal.containers.links.Links;
 import dev.ordeal.containers.links.VirtualAddress;
-import dev.ordeal.containers.store.LateListeners;
+import dev.ordeal.containers.store.ElectionPortDelay;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Database;
 import dev.ordeal.environment.EnvironmentFailed;
@@ -191,7 +191,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
         .until(
             () -> toxiproxyLinks().api().answers(CALL_LIMIT),
             "timed out waiting for Toxiproxy to start; see its log");
-    linkNote = LateListeners.install(plan.store().kind(), links(), toxiproxyLinks());
+    linkNote = ElectionPortDelay.install(plan.store().kind(), links(), toxiproxyLinks());
     toxiproxyLinks().open(LINK_LIMIT);
     // Opens the shell of the packet filter, so that the first fault does not.
     toxiproxyLinks().reset();

@@ -9,9 +9,9 @@ import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.network.ClientTls;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.security.Secrets;
-import dev.ordeal.live.sessions.FirstMessages;
 import dev.ordeal.live.sessions.JdbcConnector;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.live.sessions.ProtocolGreetings;
 import dev.ordeal.live.store.AccessDenied;
 import dev.ordeal.live.store.LiveStore;
 import dev.ordeal.live.store.MemberClient;
@@ -36,7 +36,8 @@ public record AccessAudit(
   public void run(Recorder recorder) {
     var tester = new ConnectionTester(recorder, Event.ConnectionTest.ACCESS);
     for (NodeName node : plan.nodes()) {
-      certificates(tester, node, ServicePorts.REST, "REST API", FirstMessages.httpGet("/patroni"));
+      certificates(
+          tester, node, ServicePorts.REST, "REST API", ProtocolGreetings.httpGet("/patroni"));
       logins(tester, node, ServicePorts.POSTGRESQL, "server");
       plan.pooler().ifPresent(_ -> logins(tester, node, ServicePorts.PROXY_PRIMARY, "pooler"));
     }
@@ -46,7 +47,7 @@ public record AccessAudit(
           proxy,
           ServicePorts.PROXY_STATISTICS,
           "statistics page",
-          FirstMessages.httpGet("/"));
+          ProtocolGreetings.httpGet("/"));
     }
     LiveStore store = LiveStores.of(plan.store().kind());
     int port = plan.store().kind().clientPort();

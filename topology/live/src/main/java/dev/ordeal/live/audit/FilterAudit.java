@@ -7,7 +7,7 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.network.Endpoint;
-import dev.ordeal.live.sessions.FirstMessages;
+import dev.ordeal.live.sessions.ProtocolGreetings;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,11 +43,11 @@ public record FilterAudit(EnvironmentPlan plan, Addresses addresses) {
     tester.mustPass(
         proxy,
         "a PostgreSQL client on the port for " + use,
-        sending(port, FirstMessages.startup()));
+        sending(port, ProtocolGreetings.startup()));
     tester.mustFail(
         proxy,
         "a client of another protocol on the port for " + use,
-        sending(port, FirstMessages.startup(UNKNOWN_PROTOCOL)));
+        sending(port, ProtocolGreetings.startup(UNKNOWN_PROTOCOL)));
   }
 
   private void testLimit(ConnectionTester tester, NodeName proxy, int limit) {
@@ -60,16 +60,16 @@ public record FilterAudit(EnvironmentPlan plan, Addresses addresses) {
           () -> {
             while (open.size() < limit) {
               open.add(new Socket());
-              ConnectionTester.exchange(open.getLast(), port, FirstMessages.startup());
+              ConnectionTester.exchange(open.getLast(), port, ProtocolGreetings.startup());
             }
           });
-      tester.mustFailBeyond(proxy, limit, sending(port, FirstMessages.startup()));
+      tester.mustFailBeyond(proxy, limit, sending(port, ProtocolGreetings.startup()));
       Endpoint link =
           addresses.listen(new Link(Link.CLIENTS, proxy.value(), ServicePorts.PROXY_PRIMARY));
       tester.mustPass(
           proxy,
           "another address while one is at its limit",
-          sending(link, FirstMessages.startup()));
+          sending(link, ProtocolGreetings.startup()));
     } finally {
       open.forEach(FilterAudit::close);
     }

@@ -6,7 +6,7 @@ import dev.ordeal.live.machine.Machine;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.network.HttpService;
 import dev.ordeal.live.probes.StoreProbes.Fsyncs;
-import dev.ordeal.live.sessions.FirstMessages;
+import dev.ordeal.live.sessions.ProtocolGreetings;
 import dev.ordeal.live.store.LiveStore;
 import dev.ordeal.live.store.MemberClient;
 import dev.ordeal.live.store.Metrics;
@@ -46,7 +46,7 @@ public final class LiveConsul implements LiveStore {
     return !plan.offers(Capability.INSTRUMENTED_MEMBERS)
             && StoreKind.CONSUL.peerPorts().contains(port)
         ? Optional.empty()
-        : Optional.of(FirstMessages.httpGet("/v1/status/leader"));
+        : Optional.of(ProtocolGreetings.httpGet("/v1/status/leader"));
   }
 
   /** The relay answers on the other ports. */

@@ -104,7 +104,7 @@ record Cluster(List<SeenService> nodes) {
         .min(
             Comparator.comparing((SeenService each) -> each.state().omission().isPresent())
                 .thenComparing(each -> !isMeantAsNode(each)))
-        .map(Startup::exit)
+        .map(StartingServices::exit)
         .orElseGet(() -> tooFew(servers(services), omissions(services)));
   }
 
@@ -161,7 +161,7 @@ record Cluster(List<SeenService> nodes) {
           primaries.isEmpty()
               ? "none of %s is a primary".formatted(names(nodes))
               : "%s are all primaries".formatted(names(primaries));
-      obstacles.add(Obstacle.refusal(reason, FOR_REPLICATION, Startup.CHECK_PROJECT));
+      obstacles.add(Obstacle.refusal(reason, FOR_REPLICATION, StartingServices.CHECK_PROJECT));
     }
     unseenMembers()
         .forEach(name ->
@@ -169,7 +169,7 @@ record Cluster(List<SeenService> nodes) {
                 Obstacle.refusal(
                     "Patroni's member `%s` runs no server of the cluster".formatted(name),
                     FOR_REPLICATION.multipliedBy(2),
-                    Startup.CHECK_PROJECT)));
+                    StartingServices.CHECK_PROJECT)));
     return obstacles;
   }
 
@@ -178,7 +178,7 @@ record Cluster(List<SeenService> nodes) {
     List<SeenService> managed = nodes.stream().filter(SeenService::isManaged).toList();
     boolean likely =
         node.scripted().stream().anyMatch(program -> new CommandLine(List.of(program)).isAgent())
-            || managed.stream().anyMatch(other -> Startup.isConfiguredLike(node, other));
+            || managed.stream().anyMatch(other -> StartingServices.isConfiguredLike(node, other));
     boolean possible =
         !managed.isEmpty()
             || ClusterPrograms.anyOfAgent(node.scripted())
@@ -186,7 +186,7 @@ record Cluster(List<SeenService> nodes) {
     return Optional.of(
             Obstacle.doubt(
                 "`%s` has not started its agent".formatted(node.name()),
-                likely ? Startup.FOR_NODE : FOR_AGENT,
+                likely ? StartingServices.FOR_NODE : FOR_AGENT,
                 ""))
         .filter(_ -> possible && !node.isManaged());
   }
@@ -217,7 +217,7 @@ record Cluster(List<SeenService> nodes) {
               : Obstacle.refusal(
                       "the server of `%s` accepts no session%s".formatted(name, detail),
                       FOR_REPLICATION,
-                      Startup.CHECK_PROJECT)
+                      StartingServices.CHECK_PROJECT)
                   .withLogOf(node));
     }
     boolean waits =
@@ -227,7 +227,7 @@ record Cluster(List<SeenService> nodes) {
             Obstacle.refusal(
                     "replica `%s` is not streaming".formatted(name),
                     FOR_REPLICATION,
-                    Startup.CHECK_PROJECT)
+                    StartingServices.CHECK_PROJECT)
                 .withLogOf(node))
         .filter(_ -> waits);
   }
@@ -250,7 +250,7 @@ record Cluster(List<SeenService> nodes) {
             Obstacle.refusal(
                     "Patroni reports `%s` as %s".formatted(name, state),
                     FOR_REPLICATION,
-                    Startup.CHECK_PROJECT)
+                    StartingServices.CHECK_PROJECT)
                 .withLogOf(node));
   }
 

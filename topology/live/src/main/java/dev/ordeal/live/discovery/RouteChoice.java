@@ -234,7 +234,7 @@ final class RouteChoice {
           .filter(each -> each.state().omission().isPresent())
           .filter(each -> ClusterPrograms.anyOfProxy(each.commanded()))
           .findFirst()
-          .map(Startup::exit);
+          .map(StartingServices::exit);
     }
     String primary = cluster.primary().name();
     Optional<ProxyPort> incomplete =

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
  * goes on, fails, or has its result.
  */
 final class StartProgress {
-  private final Patience startup = new Patience();
-  private final Patience health = new Patience();
-  private final Patience settling = new Patience();
-  private final Patience routing = new Patience();
+  private final ObstacleTimer startup = new ObstacleTimer();
+  private final ObstacleTimer health = new ObstacleTimer();
+  private final ObstacleTimer settling = new ObstacleTimer();
+  private final ObstacleTimer routing = new ObstacleTimer();
   private Optional<Duration> healthySince = Optional.empty();
 
   /** What follows from a look. */
@@ -55,14 +55,15 @@ final class StartProgress {
       boolean allStarted,
       Duration now,
       Function<RouteGraph, Map<ProxyPort, Sample>> sampler) {
-    Patience.Outcome start = startup.judge(Startup.obstacles(services, allStarted), now);
+    ObstacleTimer.Outcome start =
+        startup.judge(StartingServices.obstacles(services, allStarted), now);
     Optional<Cluster> cluster = Cluster.in(services);
     List<Obstacle> ofCluster =
         cluster
             .map(Cluster::obstacles)
             .orElseGet(() -> start.isClear() ? List.of(Cluster.absence(services)) : List.of());
-    Patience.Outcome ofNodes = health.judge(ofCluster, now);
-    Patience.Outcome all = start.and(ofNodes);
+    ObstacleTimer.Outcome ofNodes = health.judge(ofCluster, now);
+    ObstacleTimer.Outcome all = start.and(ofNodes);
     boolean healthy =
         cluster.isPresent()
             && all.refusals().isEmpty()
@@ -73,13 +74,14 @@ final class StartProgress {
       return unfinished(all);
     }
     healthySince = healthySince.or(() -> Optional.of(now));
-    if (now.minus(healthySince.orElseThrow()).compareTo(Startup.AFTER_HEALTHY) >= 0) {
+    if (now.minus(healthySince.orElseThrow()).compareTo(StartingServices.AFTER_HEALTHY) >= 0) {
       all = start.withoutDoubts().and(ofNodes);
     }
     var graph = new RouteGraph(services, cluster.get(), Map.of());
     var route = new RouteChoice(services, cluster.get(), sampler.apply(graph));
     List<Obstacle> doubts =
-        Stream.concat(route.doubts().stream(), Startup.afterHealthy(services).stream()).toList();
+        Stream.concat(route.doubts().stream(), StartingServices.afterHealthy(services).stream())
+            .toList();
     all = all.and(settling.judge(doubts, now));
     all =
         all.and(routing.judge(all.isClear() ? route.refusal().stream().toList() : List.of(), now));
@@ -91,7 +93,7 @@ final class StartProgress {
         : unfinished(all);
   }
 
-  private static Outcome unfinished(Patience.Outcome outcome) {
+  private static Outcome unfinished(ObstacleTimer.Outcome outcome) {
     return outcome.refusals().isEmpty()
         ? new Pending(outcome.open())
         : new Refused(outcome.refusals().getFirst());

@@ -44,7 +44,7 @@ public final class Survey {
   private final CopyObserver observer;
   private final RouteSampler sampler;
   private final StartProgress assessment = new StartProgress();
-  private final Patience patience = new Patience();
+  private final ObstacleTimer patience = new ObstacleTimer();
   private List<String> notes = List.of();
   private List<String> untested = List.of();
   private int failedLooks;
@@ -91,7 +91,7 @@ public final class Survey {
                     "the cluster is not healthy after %s: %s"
                         .formatted(DurationText.of(LIMIT), String.join("; ", reasons(open))),
                     open.stream().flatMap(each -> each.service().stream()).findFirst(),
-                    Startup.CHECK_PROJECT);
+                    StartingServices.CHECK_PROJECT);
           };
         });
     return result.getFirst();
@@ -132,7 +132,7 @@ public final class Survey {
         (services, _) -> {
           // Logs are masked with these, even if the file gives every login.
           logins.found();
-          var fit = new CopyFit(cluster, services);
+          var fit = new DeclaredClusterCheck(cluster, services);
           List<Obstacle> obstacles = new ArrayList<>(fit.obstacles());
           obstacles.addAll(found.trySuperuser());
           // Pgpool may detach a node for good if a client arrives while the node is starting.

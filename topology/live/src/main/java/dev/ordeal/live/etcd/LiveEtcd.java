@@ -4,7 +4,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.probes.StoreProbes.Fsyncs;
-import dev.ordeal.live.sessions.FirstMessages;
+import dev.ordeal.live.sessions.ProtocolGreetings;
 import dev.ordeal.live.store.LiveStore;
 import dev.ordeal.live.store.MemberClient;
 import dev.ordeal.live.store.Metrics;
@@ -29,7 +29,7 @@ public final class LiveEtcd implements LiveStore {
 
   @Override
   public Optional<byte[]> ping(EnvironmentPlan plan, int port) {
-    return Optional.of(FirstMessages.httpGet("/version"));
+    return Optional.of(ProtocolGreetings.httpGet("/version"));
   }
 
   /** It reads its certificate at every handshake. */

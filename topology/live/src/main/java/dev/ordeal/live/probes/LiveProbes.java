@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * machine reaches them: on Linux, not with an engine in a virtual machine.
  *
  * <p>The store, the REST API and the statistics of a Compose project may be unreadable; see {@link
- * LeaderFinder} and {@link SensorSight}.
+ * LeaderFinder} and {@link AnsweringTargets}.
  */
 public final class LiveProbes implements Probes, AutoCloseable {
   /** For a first request, which has to load classes and open connections on a busy machine. */
@@ -52,7 +52,7 @@ public final class LiveProbes implements Probes, AutoCloseable {
   private final Addresses addresses;
   private final Login login;
   private final LeaderFinder leaders;
-  private final SensorSight sight;
+  private final AnsweringTargets sight;
   private final Function<NodeName, Optional<Boolean>> holdsAddress;
   private final Map<NodeName, ServerProbe> servers = new ConcurrentHashMap<>();
   private final Map<NodeName, AgentProbe> agents = new ConcurrentHashMap<>();
@@ -83,7 +83,7 @@ public final class LiveProbes implements Probes, AutoCloseable {
     this.names = names;
     this.addresses = addresses;
     this.leaders = new LeaderFinder(world, plan, this, store, keys, names);
-    this.sight = new SensorSight(plan);
+    this.sight = new AnsweringTargets(plan);
     this.login = login;
     plan.nodes().forEach(this::locate);
     for (NodeName proxy : plan.proxyNames()) {

@@ -50,7 +50,7 @@ public final class ClientAddresses extends UnconnectedSockets {
       @Override
       public void connect(SocketAddress endpoint, int timeout) throws IOException {
         super.connect(endpoint, timeout);
-        getOutputStream().write(FirstMessages.proxyHeader(address));
+        getOutputStream().write(ProtocolGreetings.proxyHeader(address));
       }
     };
   }

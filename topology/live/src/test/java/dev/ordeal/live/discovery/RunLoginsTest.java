@@ -136,7 +136,7 @@ class RunLoginsTest {
   }
 
   private Optional<String> refusalWithin(RunLogins logins, int seconds) {
-    var patience = new Patience();
+    var patience = new ObstacleTimer();
     assertThat(patience.judge(logins.trySuperuser(), Duration.ZERO).open()).isNotEmpty();
     return patience.judge(logins.trySuperuser(), Duration.ofSeconds(seconds)).refusals().stream()
         .findFirst()

@@ -96,7 +96,7 @@ public final class ObservedStart {
   private final Servers servers;
   private final Duration patience;
   private final Optional<Baseline> baseline;
-  private final Refusals refusals;
+  private final LoginRefusals refusals;
   private @Nullable Lsn created;
   private boolean written;
   private @Nullable Picture picture;
@@ -120,7 +120,7 @@ public final class ObservedStart {
     this.servers = servers;
     this.patience = routeCheckTime.plus(plan.agent().loopWait());
     this.baseline = baseline;
-    this.refusals = new Refusals(world);
+    this.refusals = new LoginRefusals(world);
     this.changed = world.monotonic();
   }
 
@@ -191,11 +191,11 @@ public final class ObservedStart {
         Optional<SessionFailure> failure =
             view.reach() == Reach.FAILED ? servers.loginFailure(node) : Optional.empty();
         failure
-            .filter(each -> Refusals.hint(each).isPresent())
+            .filter(each -> LoginRefusals.hint(each).isPresent())
             .ifPresent(each -> refused.put(node, each));
         missing.add(
             failure
-                .map(each -> node + ": " + Refusals.text(each))
+                .map(each -> node + ": " + LoginRefusals.text(each))
                 .orElse("PostgreSQL on " + node + " does not accept connections"));
       }
     });
@@ -229,7 +229,7 @@ public final class ObservedStart {
       created = servers.createTables(leader, !archiveFed.isEmpty());
     } catch (SessionFailure e) {
       refusals.check(attempt, Optional.of(e));
-      return List.of("could not " + attempt + ": " + Refusals.text(e));
+      return List.of("could not " + attempt + ": " + LoginRefusals.text(e));
     }
     servers.chooseSensors();
     return List.of("the replicas have not replayed the creation of the workload's tables yet");
@@ -304,7 +304,7 @@ public final class ObservedStart {
             .orElseGet(() -> seen.stream().map(each -> usual(each, cluster)).toList());
     differences.addAll(Baseline.differences(expected, seen));
     if (!differences.isEmpty() || sample.writes().primary()) {
-      sample.failure().ifPresent(e -> differences.add("writes fail: " + Refusals.text(e)));
+      sample.failure().ifPresent(e -> differences.add("writes fail: " + LoginRefusals.text(e)));
     }
     return differences;
   }
@@ -348,7 +348,7 @@ public final class ObservedStart {
     }
     throw new EnvironmentFailed(
         "the cluster is healthy, but writes through the route fail: "
-            + Refusals.text(failure)
+            + LoginRefusals.text(failure)
             + "; check the port for writes in the environment file, and the logs of the proxies");
   }
 }

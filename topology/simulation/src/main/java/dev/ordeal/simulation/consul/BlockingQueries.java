@@ -29,7 +29,7 @@ final class BlockingQueries {
 
   void serve(Request.Query query, Consumer<ConsulResponse> answer) {
     long wait = query.longestWait().toNanos();
-    run(new Blocked(query, server.now() + wait + Hold.jitter(wait, random), answer));
+    run(new Blocked(query, server.now() + wait + RpcHold.jitter(wait, random), answer));
   }
 
   private void run(Blocked call) {

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 final class ClientAgent implements Gossip.Listener {
   private final SimulatedConsul cluster;
   private final OsProcess process;
-  private final Hold hold;
+  private final RpcHold hold;
   private final Map<NodeName, ServerConnection> connections = new HashMap<>();
 
   /** The servers that have not failed; the first is in use. */

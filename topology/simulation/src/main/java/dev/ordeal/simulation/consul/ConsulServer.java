@@ -24,7 +24,7 @@ final class ConsulServer extends RaftMember<ConsulCommand, StateStore.Applied, C
   private final StateStore state = new StateStore();
   private final SessionTimers timers = new SessionTimers(this);
   private final BlockingQueries queries;
-  private final Hold hold;
+  private final RpcHold hold;
   private final Map<NodeName, ServerConnection> peers = new HashMap<>();
 
   /** The instants until which keys cannot be locked. */

@@ -149,8 +149,8 @@ public final class SimulatedConsul extends RaftCluster<ConsulCommand, ConsulServ
     return timers;
   }
 
-  Hold hold(OsProcess process) {
-    return new Hold(world(), process, timers.rpcHoldTimeout().toNanos(), random());
+  RpcHold hold(OsProcess process) {
+    return new RpcHold(world(), process, timers.rpcHoldTimeout().toNanos(), random());
   }
 
   ServerConnection connection(OsProcess from, NodeName server) {

@@ -13,7 +13,7 @@ final class Statements {
   private final DataDisk disk;
   private final WalWriter wal;
   private final RowLocks locks = new RowLocks();
-  private final Pages pages = new Pages();
+  private final HeapPages pages = new HeapPages();
 
   Statements(
       Instance instance, String node, SimulatedDataDirectory data, DataDisk disk, WalWriter wal) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * Aborts the start of an environment when a login or a privilege is missing. Such an error must
  * last a few seconds, since scripts may still be creating roles and databases.
  */
-final class Refusals {
+final class LoginRefusals {
   private static final Duration PERSISTENCE = Duration.ofSeconds(5);
 
   /** Connection poolers report these with a general SQLSTATE. */
@@ -26,7 +26,7 @@ final class Refusals {
   private final World world;
   private final Map<String, Moment> since = new HashMap<>();
 
-  Refusals(World world) {
+  LoginRefusals(World world) {
     this.world = world;
   }
 
@@ -38,7 +38,7 @@ final class Refusals {
    * @throws UnsupportedProject when it has been refused for too long
    */
   void check(String attempt, Optional<SessionFailure> failure) {
-    Optional<String> hint = failure.flatMap(Refusals::hint);
+    Optional<String> hint = failure.flatMap(LoginRefusals::hint);
     if (failure.isEmpty() || hint.isEmpty()) {
       since.remove(attempt);
       return;

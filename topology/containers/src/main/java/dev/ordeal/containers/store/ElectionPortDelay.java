@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * are refused. Toxiproxy would accept the connection and close it, which makes them abandon the
  * election. So such links refuse connections for 150 ms after a first attempt.
  */
-public final class LateListeners {
+public final class ElectionPortDelay {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   /** A retry may come a second after the first attempt. The links' own filter runs earlier. */
@@ -37,7 +37,7 @@ public final class LateListeners {
       }
       """;
 
-  private LateListeners() {}
+  private ElectionPortDelay() {}
 
   /**
    * Adds the rules for those of {@code all} that need them.
@@ -49,7 +49,7 @@ public final class LateListeners {
         all.stream()
             .filter(link -> !LiveStores.of(kind).alwaysListens(link.port()))
             .map(links::listen)
-            .map(LateListeners::element)
+            .map(ElectionPortDelay::element)
             .collect(Collectors.joining(", "));
     if (late.isEmpty()) {
       return Optional.empty();

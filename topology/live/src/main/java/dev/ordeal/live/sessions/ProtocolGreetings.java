@@ -11,10 +11,10 @@ import javax.net.ssl.SSLException;
  * The opening bytes of PostgreSQL's protocol, HTTP, TLS and the PROXY protocol, for test
  * connections that need no whole client.
  */
-public final class FirstMessages {
+public final class ProtocolGreetings {
   private static final int PROTOCOL_3 = 3 << 16;
 
-  private FirstMessages() {}
+  private ProtocolGreetings() {}
 
   /** PostgreSQL's startup message; the server answers with a request for authentication. */
   public static byte[] startup() {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares a look at the services with what the environment file declares. */
-record CopyFit(DeclaredCluster cluster, List<SeenService> services) {
+record DeclaredClusterCheck(DeclaredCluster cluster, List<SeenService> services) {
   private static final String HINT =
       "correct the file, or write it again with `ordeal adopt --start --force`";
   private static final List<String> POOLERS = List.of("pgbouncer", "pgpool", "odyssey", "pgcat");
@@ -26,7 +26,7 @@ record CopyFit(DeclaredCluster cluster, List<SeenService> services) {
       if (seen(node).server().flatMap(SeenServer::port).isPresent()) {
         found.add(
             wrongPort(node, ServicePorts.POSTGRESQL, "PostgreSQL", "postgres|postmaster")
-                .map(CopyFit::refusal));
+                .map(DeclaredClusterCheck::refusal));
         found.add(
             wrongPort(node, ServicePorts.REST, "Patroni", "patroni")
                 .map(reason -> note(reason + ", where no fault reaches it; " + HINT)));
@@ -35,7 +35,8 @@ record CopyFit(DeclaredCluster cluster, List<SeenService> services) {
     }
     for (NodeName proxy : cluster.plan().proxyNames()) {
       for (int purpose : List.of(ServicePorts.PROXY_PRIMARY, ServicePorts.PROXY_REPLICAS)) {
-        found.add(wrongPort(proxy, purpose, "HAProxy", "haproxy").map(CopyFit::refusal));
+        found.add(
+            wrongPort(proxy, purpose, "HAProxy", "haproxy").map(DeclaredClusterCheck::refusal));
       }
       // A service that cannot be inspected looks as if it had just been created.
       if (ports(proxy).isEmpty() && seen(proxy).state().status() != ServiceState.Status.CREATED) {
@@ -72,7 +73,9 @@ record CopyFit(DeclaredCluster cluster, List<SeenService> services) {
 
   /** A server of the cluster that is no node would bypass the faults and the sensors. */
   private static Optional<Obstacle> unlisted(SeenService other, List<SeenService> nodes) {
-    if (nodes.stream().flatMap(CopyFit::marks).noneMatch(marks(other).toList()::contains)) {
+    if (nodes.stream()
+        .flatMap(DeclaredClusterCheck::marks)
+        .noneMatch(marks(other).toList()::contains)) {
       return Optional.empty();
     }
     boolean mayBePromoted =

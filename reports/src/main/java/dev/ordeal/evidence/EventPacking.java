@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param width the count of the numbers
  * @param join the event, from its pattern and its numbers by their index
  */
-record Packing<T extends Event>(
+record EventPacking<T extends Event>(
     Class<T> kind,
     int width,
     Function<T, long[]> numbers,
@@ -27,9 +27,9 @@ record Packing<T extends Event>(
   private static final Pattern POSITION =
       Pattern.compile("(0|[1-9A-F][0-9A-F]{0,6})/(0|[1-9A-F][0-9A-F]{0,7})");
 
-  static final List<Packing<?>> ALL =
+  static final List<EventPacking<?>> ALL =
       List.of(
-          new Packing<>(
+          new EventPacking<>(
               Event.ClientOperation.class,
               6,
               e ->
@@ -75,7 +75,7 @@ record Packing<T extends Event>(
                       e.servedBy(),
                       e.timeline(),
                       e.error())),
-          new Packing<>(
+          new EventPacking<>(
               Event.CommitProbe.class,
               2,
               e -> new long[] {e.atNs(), e.sentNs()},
@@ -83,7 +83,7 @@ record Packing<T extends Event>(
               (e, row) ->
                   new Event.CommitProbe(
                       row.applyAsLong(0), row.applyAsLong(1), e.node(), e.result(), e.timeline())),
-          new Packing<>(
+          new EventPacking<>(
               Event.ServerSample.class,
               3,
               e -> new long[] {e.atNs(), e.sentNs(), position(e)},
@@ -109,7 +109,7 @@ record Packing<T extends Event>(
                           ? e.lsn()
                           : Optional.of(new Lsn(row.applyAsLong(2)).toString()),
                       e.streaming())),
-          new Packing<>(
+          new EventPacking<>(
               Event.AgentSample.class,
               2,
               e -> new long[] {e.atNs(), e.sentNs()},
@@ -135,7 +135,7 @@ record Packing<T extends Event>(
                       e.state(),
                       e.role(),
                       e.timeline())),
-          new Packing<>(
+          new EventPacking<>(
               Event.FastFailoverSample.class,
               1,
               e -> new long[] {e.atNs()},
@@ -143,7 +143,7 @@ record Packing<T extends Event>(
               (e, row) ->
                   new Event.FastFailoverSample(
                       row.applyAsLong(0), e.node(), e.obstacle(), e.timeout())),
-          new Packing<>(
+          new EventPacking<>(
               Event.StoreProbe.class,
               2,
               e -> new long[] {e.atNs(), e.sentNs()},
@@ -151,7 +151,7 @@ record Packing<T extends Event>(
               (e, row) ->
                   new Event.StoreProbe(
                       row.applyAsLong(0), row.applyAsLong(1), e.member(), e.reach())),
-          new Packing<>(
+          new EventPacking<>(
               Event.ProxySample.class,
               2,
               e -> new long[] {e.atNs(), e.totalSessions()},
@@ -167,7 +167,7 @@ record Packing<T extends Event>(
                       e.up(),
                       e.sessions(),
                       row.applyAsLong(1))),
-          new Packing<>(
+          new EventPacking<>(
               Event.ProxySilent.class,
               2,
               e -> new long[] {e.atNs(), e.sentNs()},
@@ -175,7 +175,7 @@ record Packing<T extends Event>(
               (e, row) ->
                   new Event.ProxySilent(
                       row.applyAsLong(0), row.applyAsLong(1), e.proxy(), e.reach())),
-          new Packing<>(
+          new EventPacking<>(
               Event.AddressSample.class,
               2,
               e -> new long[] {e.atNs(), e.sentNs()},
@@ -183,13 +183,13 @@ record Packing<T extends Event>(
               (e, row) ->
                   new Event.AddressSample(
                       row.applyAsLong(0), row.applyAsLong(1), e.member(), e.held())),
-          new Packing<>(
+          new EventPacking<>(
               Event.RecoverySample.class,
               1,
               e -> new long[] {e.atNs()},
               e -> new Event.RecoverySample(0, e.node(), e.work()),
               (e, row) -> new Event.RecoverySample(row.applyAsLong(0), e.node(), e.work())),
-          new Packing<>(
+          new EventPacking<>(
               Event.ApplicationCall.class,
               3,
               e -> new long[] {e.atNs(), e.number(), e.scheduledNs()},

@@ -13,7 +13,7 @@ import java.util.Optional;
  * Freezes and thaws a whole environment. Leases expire while it is frozen; in maintenance mode the
  * primary keeps running and acquires the leader key again, so that no failover follows.
  */
-record Freezing(ContainerEnvironment environment, Wait timeout) {
+record EnvironmentFreezer(ContainerEnvironment environment, Wait timeout) {
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(1);
 
   /** Freezes every container, after every agent has entered maintenance mode. */

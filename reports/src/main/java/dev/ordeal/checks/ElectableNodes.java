@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * Follows the samples of a run in order, and finds a node that could be elected by the rules of
  * {@link LeaderWhenPossible}.
  */
-final class Electorate {
+final class ElectableNodes {
   private static final Set<String> CHANGING_KEYS =
       Set.of("delete-keys", "write-key", "store-snapshot");
 
@@ -46,7 +46,7 @@ final class Electorate {
   /** {@code reason} is a clause that says why it is known to be fit. */
   record Candidate(String node, String reason) {}
 
-  Electorate(Run run) {
+  ElectableNodes(Run run) {
     this.run = run;
     this.laterWrites =
         run.operations().stream()

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A part of a project is never taken for the whole, and what cannot start is named. */
-class StartupTest {
+class StartingServicesTest {
   private static final String PATRONI = "tini -- patroni /conf/patroni.yml";
 
   @Test

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  *
  * @param scenario the text of the scenario file; empty if the run folder has none
  */
-record Description(
+record ResultDescription(
     Evidence evidence,
     List<Verdict> verdicts,
     Expected expected,

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Finds the services that have not finished their start, so that no part of a cluster is taken for
  * the whole.
  */
-final class Startup {
+final class StartingServices {
   static final String CHECK_PROJECT = "check that `docker compose up` gives a working cluster";
 
   /** How long a service that only may become a node or a proxy delays a healthy cluster. */
@@ -30,7 +30,7 @@ final class Startup {
 
   private final List<SeenService> services;
 
-  private Startup(List<SeenService> services) {
+  private StartingServices(List<SeenService> services) {
     this.services = services;
   }
 
@@ -38,7 +38,7 @@ final class Startup {
    * @param allStarted whether every service was started or given up
    */
   static List<Obstacle> obstacles(List<SeenService> services, boolean allStarted) {
-    var startup = new Startup(services);
+    var startup = new StartingServices(services);
     List<Obstacle> obstacles = new ArrayList<>();
     services.forEach(service -> startup.obstacle(service).ifPresent(obstacles::add));
     List<String> left =
@@ -78,7 +78,8 @@ final class Startup {
               .omission()
               .filter(_ -> isExpectedNode(service) || isStoreHost(service))
               .map(_ -> exit(service));
-      case EXITED, RESTARTING -> Optional.of(service).filter(this::isNeeded).map(Startup::exit);
+      case EXITED, RESTARTING ->
+          Optional.of(service).filter(this::isNeeded).map(StartingServices::exit);
       case STARTING, RUNNING -> {
         if (service.server().flatMap(SeenServer::port).isPresent()) {
           yield Optional.empty();
@@ -203,7 +204,7 @@ final class Startup {
     }
     if (isConfiguredAgent(service) || isExpectedNode(service)) {
       Obstacle obstacle;
-      if (service.server().isEmpty() && services.stream().anyMatch(Startup::leads)) {
+      if (service.server().isEmpty() && services.stream().anyMatch(StartingServices::leads)) {
         String reason = "`%s` has not joined the running primary".formatted(name);
         obstacle = Obstacle.refusal(reason, FOR_NODE, CHECK_PROJECT);
       } else {

@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.util.List;
 
 /** Steps and times for schedules in which a leader must be elected while faults stay in force. */
-final class Vacancies {
+final class ElectionSteps {
   /** Patroni's lowest {@code ttl}, which applies while a member of another product exists. */
   private static final Duration FOREIGN_LEASE = Duration.ofSeconds(20);
 
   /** For starts, crash recovery and the retransmissions of TCP. */
   private static final Duration MARGIN = Duration.ofSeconds(10);
 
-  private Vacancies() {}
+  private ElectionSteps() {}
 
   /** The bound of {@code leader-when-possible}. */
   static Duration bound(EnvironmentPlan plan, List<DraftStep> steps) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CopyFitTest {
+class DeclaredClusterCheckTest {
   @TempDir private Path folder;
   private Service east = Service.primary("east").patroni();
   private Service west = Service.replica("west").patroni();
@@ -89,21 +89,21 @@ class CopyFitTest {
     Service standby = Service.replica("standby").patroni();
     standby.keyPrefix = Optional.of("/service/elsewhere/");
 
-    Patience.Outcome outcome = after(0, standby, Service.replica("reports"));
+    ObstacleTimer.Outcome outcome = after(0, standby, Service.replica("reports"));
 
     assertThat(outcome.isClear()).isTrue();
     assertThat(outcome.notes()).hasSize(2);
   }
 
-  private CopyFit fit(Service... others) {
+  private DeclaredClusterCheck fit(Service... others) {
     List<SeenService> seen =
         Stream.concat(Stream.of(east, west, door), Stream.of(others)).map(Service::seen).toList();
-    return new CopyFit(Declared.cluster(folder, "", "door"), seen);
+    return new DeclaredClusterCheck(Declared.cluster(folder, "", "door"), seen);
   }
 
-  private Patience.Outcome after(int seconds, Service... others) {
+  private ObstacleTimer.Outcome after(int seconds, Service... others) {
     List<Obstacle> obstacles = fit(others).obstacles();
-    var patience = new Patience();
+    var patience = new ObstacleTimer();
     patience.judge(obstacles, Duration.ZERO);
     return patience.judge(obstacles, Duration.ofSeconds(seconds));
   }

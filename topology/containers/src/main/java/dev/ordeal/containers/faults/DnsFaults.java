@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
  * Injects DNS faults by changing the hosts files of members, which the engine regenerates at a
  * restart.
  */
-final class NameFaults {
+final class DnsFaults {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   /** The engine's name server would answer with addresses that bypass the links. */
@@ -49,7 +49,7 @@ final class NameFaults {
 
   private static final int NOT_FOUND = 2;
 
-  private NameFaults() {}
+  private DnsFaults() {}
 
   static AppliedFault hide(FaultContext context, CutDns fault)
       throws IOException, FaultUnavailable {

@@ -8,7 +8,7 @@ import java.util.Map;
  * writer fills its own page, so that writers fail one after the other on a full disk, not all at
  * once; a new writer starts with a half-full page.
  */
-final class Pages {
+final class HeapPages {
   private static final int ROWS = 100;
 
   private final Map<String, Page> pages = new HashMap<>();

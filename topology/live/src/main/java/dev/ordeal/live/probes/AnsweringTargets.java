@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
  * Remembers which members have ever given each sensor a usable answer. The silence of any other
  * target says nothing about its health.
  */
-final class SensorSight {
+final class AnsweringTargets {
   private final EnvironmentPlan plan;
   private final Set<Target> seen = ConcurrentHashMap.newKeySet();
 
   private record Target(Sensor sensor, NodeName member) {}
 
-  SensorSight(EnvironmentPlan plan) {
+  AnsweringTargets(EnvironmentPlan plan) {
     this.plan = plan;
   }
 

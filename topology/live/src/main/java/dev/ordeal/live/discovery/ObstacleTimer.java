@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * Measures how long each {@link Obstacle} to the discovery of a cluster has lasted, to decide
  * whether to wait on or give up.
  */
-final class Patience {
+final class ObstacleTimer {
   private final Map<String, Duration> firstSeen = new HashMap<>();
 
   /**

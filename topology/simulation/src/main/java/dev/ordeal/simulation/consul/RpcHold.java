@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
  * rpc_hold_timeout} they repeat it if there was no leader, and a read also if its connection was
  * lost.
  */
-record Hold(SimulatedWorld world, OsProcess process, long nanos, RandomGenerator random) {
+record RpcHold(SimulatedWorld world, OsProcess process, long nanos, RandomGenerator random) {
   private static final int JITTER_FRACTION = 16;
 
   /** One attempt at a request. */

@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  * What an auditor looks for first, on one printed page: objective, result, date, what was tested,
  * and what was not.
  */
-final class FirstPage {
+final class CertificateSummary {
   private final Certification certification;
   private final PromiseList promises;
   private final TestedSetup setup;
   private final List<Result> results;
   private final StringBuilder html = new StringBuilder();
 
-  private FirstPage(Certification certification) {
+  private CertificateSummary(Certification certification) {
     this.certification = certification;
     this.promises = new PromiseList(certification);
     this.setup = new TestedSetup(certification);
@@ -30,7 +30,7 @@ final class FirstPage {
   }
 
   static String of(Certification certification, VerificationKey signer) {
-    return new FirstPage(certification).write(signer.fingerprint());
+    return new CertificateSummary(certification).write(signer.fingerprint());
   }
 
   private String write(String fingerprint) {

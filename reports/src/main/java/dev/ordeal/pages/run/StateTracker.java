@@ -9,7 +9,7 @@ import java.util.List;
  * same state. A state lasts until the request that found another one; without samples for long, the
  * state is unknown.
  */
-final class States {
+final class StateTracker {
   /** As for the checks, a sensor may be silent for so long. */
   private static final long GAP_NS = 1_000_000_000;
 
@@ -20,14 +20,14 @@ final class States {
   private Kind kind = Kind.SILENT;
   private String text = "";
 
-  States() {
+  StateTracker() {
     this(GAP_NS);
   }
 
   /**
    * @param gapNs the state is unknown after so long without a sample
    */
-  States(long gapNs) {
+  StateTracker(long gapNs) {
     this.gapNs = gapNs;
   }
 

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
  * Resolves the path of an environment file that lies beside an objective file. The scenarios, which
  * may be elsewhere, need its absolute path.
  */
-final class OwnEnvironment {
+final class ObjectiveEnvironment {
   private static final String BASED_ON = "based-on";
 
-  private OwnEnvironment() {}
+  private ObjectiveEnvironment() {}
 
   /** {@code environment} with the absolute path of its file, if that is in {@code folder}. */
   static LocatedNode withPath(LocatedNode environment, Path folder) {
