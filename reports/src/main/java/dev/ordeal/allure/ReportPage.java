@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Changes to the single-file report of Allure 3, for which Allure has no options. */
+/** Adjusts the single-file report of Allure 3 where Allure has no options. */
 public final class ReportPage {
   /** Allure's pages call a third-party server whenever they are opened. */
   private static final Pattern ANALYTICS =

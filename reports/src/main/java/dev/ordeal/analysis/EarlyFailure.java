@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The failure of a leader's whole node soon after it had taken over.
+ * Recognizes the failure of a leader's whole node soon after it had taken over.
  *
  * @param takenNs when it had taken the leader key
  * @param atNs the instant of the fault

@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A fault or an operation, with the instants of its marks.
+ * A fault or an operation of a run, with the instants at which it was requested, applied, seen to
+ * take effect and healed.
  *
  * @param wasRefused whether it is an operation that an agent answered with an HTTP status of
  *     failure

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * An outage that went on when the steps ended, at which point Ordeal heals every fault. The run
- * does not show whether, or when, the cluster would have ended it.
+ * An outage that still lasted when the steps of a scenario ended, at which point Ordeal heals every
+ * fault. The run does not show whether, or when, the cluster would have ended it.
  */
 public final class OutageAtHealing {
   /** A successor that has led for longer without serving clients may have needed the healing. */

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A test of the assumption behind every confidence: that trials do not depend on each other. It
- * uses Spearman's rank correlation of each measured value with the next one. For independent trials
- * that is about normally distributed, with a variance of 1 / (pairs - 1). The test is one-sided,
- * since it is a positive correlation that makes a confidence too high.
+ * A statistical test of the assumption behind a certificate's confidence: that its trials do not
+ * depend on each other. It uses Spearman's rank correlation of each measured value with the next
+ * one. For independent trials that is about normally distributed, with a variance of 1 / (pairs -
+ * 1). The test is one-sided, since it is a positive correlation that makes a confidence too high.
  *
  * @param subject the promise and its scenario
  * @param pairs the number of pairs of successive values

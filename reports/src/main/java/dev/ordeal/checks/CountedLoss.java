@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lost writes, divided by the mode of replication in which they were acknowledged.
+ * The lost writes of a run, grouped by the mode of replication in which they were acknowledged.
  *
  * @param counted those that the promise covers
  * @param asynchronous how many were acknowledged without synchronous replication

@@ -6,7 +6,7 @@ import dev.ordeal.analysis.Span;
 import dev.ordeal.world.DurationText;
 import java.util.List;
 
-/** Findings about handovers of the leader key, shared by checks. */
+/** Finds and reports irregular handovers of the leader key, for several checks. */
 final class LeaderKeyHandovers {
   private LeaderKeyHandovers() {}
 

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Compares the polls, which replace the watch on an unreadable leader key, with the samples of
- * agents or servers. A poll can be late, or miss a leader.
+ * Cross-checks the leaders that were found by polling, where the leader key cannot be watched, with
+ * the samples of agents or servers. A poll can be late, or miss a leader.
  */
 final class PolledLeaders {
   private static final Set<String> HALTING = Set.of("power-off", "kill", "stop", "pause");

@@ -2,7 +2,7 @@ package dev.ordeal.evidence;
 
 import java.util.List;
 
-/** The numbers from {@code from} to {@code to}, both included. */
+/** A range of integers from {@code from} to {@code to}, both included. */
 public record Range(long from, long to) {
   public Range {
     if (from > to) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The content of {@value #FILE}, which is rewritten after every run.
+ * The results of {@code assess}, stored in {@value #FILE}, which is rewritten after every run.
  *
  * @param fingerprint of the files; an unfinished assessment continues only with the same
  * @param planned the number of failures that apply

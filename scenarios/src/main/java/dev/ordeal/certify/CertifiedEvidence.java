@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The run folders that a certificate names, judged again by its promises.
+ * Verifies the run folders that a certificate names, by judging them again by its promises.
  *
  * @param kept how many the certificate names
  * @param missing those of them that are not there

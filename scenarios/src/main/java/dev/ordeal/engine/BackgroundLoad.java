@@ -4,7 +4,10 @@ import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.evidence.NotedFact;
 import java.util.List;
 
-/** The background work of a run. Its notes say how much of it was done. */
+/**
+ * Starts and stops the background jobs of a run, which load the database beside the judged clients.
+ * Its notes say how much of it was done.
+ */
 final class BackgroundLoad {
   private final RunContext run;
   private BackgroundJob.Running running = List::of;

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Numbers faults and operations, and records their marks. */
+/**
+ * Numbers the faults and operations of a run, and records their stages, such as applied and healed,
+ * as events.
+ */
 final class FaultMarks {
   private final Recorder recorder;
   private final AtomicInteger last = new AtomicInteger();

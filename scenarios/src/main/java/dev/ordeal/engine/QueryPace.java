@@ -3,8 +3,8 @@ package dev.ordeal.engine;
 import java.time.Duration;
 
 /**
- * When a waiting step queries the cluster again: after each change of the leader key, and otherwise
- * rarely. Its queries would compete with the agents for the store during an election.
+ * Decides when a waiting step queries the cluster again: after each change of the leader key, and
+ * otherwise rarely. Its queries would compete with the agents for the store during an election.
  */
 final class QueryPace {
   private static final long INTERVAL_NS = Duration.ofMillis(250).toNanos();

@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The notes with which a run says what it cannot show. */
+/** Records the caveats of a run: notes on what its evidence cannot show. */
 public final class RunCaveats {
   private static final Duration QUERY_LIMIT = Duration.ofSeconds(10);
 

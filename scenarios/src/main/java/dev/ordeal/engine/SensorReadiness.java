@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Detects when the sensors sample at their intended rate. Warm-up starts only then, and earlier
- * events are not judged by these sensors.
+ * Detects when the sensors of a starting run sample at their intended rate. Warm-up starts only
+ * then, and earlier events are not judged by these sensors.
  */
 final class SensorReadiness implements Consumer<Event> {
   private static final int STEADY_SAMPLES = 25;

@@ -8,7 +8,10 @@ import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
 import java.util.List;
 
-/** Steps and times for schedules in which a leader must be elected while faults stay in force. */
+/**
+ * Steps and times for the random schedules in which a leader must be elected while faults stay in
+ * force.
+ */
 final class ElectionSteps {
   /** Patroni's lowest {@code ttl}, which applies while a member of another product exists. */
   private static final Duration FOREIGN_LEASE = Duration.ofSeconds(20);

@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** The verbs of steps, except {@code expect}, which has a time limit of its own. */
+/**
+ * The syntax of the verbs of scenario steps, except {@code expect}, which has a time limit of its
+ * own.
+ */
 final class ActionSyntax {
   private static final Field<Target> OPTIONAL_TO =
       Field.optional("to", TargetSyntax.TARGET, "The candidate (default: chosen by the agents).");

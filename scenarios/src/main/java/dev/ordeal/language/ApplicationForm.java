@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The keys of {@code workload.application}. */
+/** Reads the keys of {@code workload.application} in a scenario file. */
 final class ApplicationForm {
   private static final Shape<String> PATH =
       Scalars.TEXT.that(

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The key {@code background} of a workload. Each setting becomes a variable of its job. */
+/**
+ * Reads the key {@code background} of a workload in a scenario file. Each setting becomes a
+ * variable of its job.
+ */
 final class BackgroundForm {
   private static final Shape<String> SECONDS =
       Scalars.DURATION.map(time -> Double.toString(time.toMillis() / 1000.0));

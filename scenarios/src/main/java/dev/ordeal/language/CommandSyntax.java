@@ -10,7 +10,7 @@ import dev.ordeal.yaml.Shapes;
 import java.time.Duration;
 import java.util.List;
 
-/** The steps {@code sql} and {@code exec}. */
+/** The syntax of the steps {@code sql} and {@code exec} in a scenario file. */
 final class CommandSyntax {
   private static final Shape<List<String>> PARTS =
       Shapes.oneOrMore("commands", Scalars.TEXT)

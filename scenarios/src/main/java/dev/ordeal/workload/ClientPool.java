@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * The clients of one kind. Regular clients take operations in turn; while all of them are busy, a
- * limited number of extra clients steps in, so that stalled clients do not suspend the schedule.
+ * The workload's clients of one kind, such as the writers. Regular clients take operations in turn;
+ * while all of them are busy, a limited number of extra clients steps in, so that stalled clients
+ * do not suspend the schedule.
  *
  * <p>Only as many extra clients as a short delay needs step in at once: after a stall all waiting
  * operations run together, and the more there are, the later the first one is acknowledged. The

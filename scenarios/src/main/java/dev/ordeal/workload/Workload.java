@@ -24,8 +24,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * All clients of a run. Operations are due at fixed instants, whatever the outcome of earlier ones,
- * and each is recorded exactly once.
+ * Starts and stops all clients of a run, which put the scenario's load on the cluster. Operations
+ * are due at fixed instants, whatever the outcome of earlier ones, and each is recorded exactly
+ * once.
  */
 public final class Workload {
   private static final Entry PRIMARY = new Entry.Primary();

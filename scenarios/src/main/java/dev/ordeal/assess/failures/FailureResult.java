@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One run of a standard failure. What was not observed is empty; times are in seconds.
+ * The result of running one standard failure of an assessment. What was not observed is empty;
+ * times are in seconds.
  *
  * @param run its folder, relative to that of the assessment
  * @param outageAtLeast true if the outage is only a lower bound, otherwise empty

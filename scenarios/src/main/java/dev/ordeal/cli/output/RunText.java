@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The text before and after a run's verdict.
+ * The lines that {@code run} prints before a run starts and after its verdict.
  *
  * @param read the scenario as in its file
  * @param effective the same under the chosen agent, on the chosen store

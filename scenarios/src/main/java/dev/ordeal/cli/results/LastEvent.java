@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Finds the end of a run without reading all of its events. */
+/** Finds the end of a stored run without reading all of its events. */
 final class LastEvent {
   /** Longer than any event that ends a run. */
   private static final int TAIL_BYTES = 64 << 10;

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A scenario used to judge a run that was run with another one.
+ * A scenario by whose promises a stored run is judged again, in place of its own.
  *
  * @param sha256 the hash of its text
  * @param original the hash of the run scenario

@@ -28,9 +28,9 @@ import java.util.function.Function;
 import org.testcontainers.utility.MountableFile;
 
 /**
- * A volume with a data directory that has an environment's {@code data}. It outlasts the run, and
- * is found again by the source, the version of PostgreSQL and the passwords. A user's file is
- * removed with the environment, unless it is to be cached.
+ * A cached volume with a data directory that already holds an environment's {@code data}. It
+ * outlasts the run, and is found again by the source, the version of PostgreSQL and the passwords.
+ * A user's file is removed with the environment, unless it is to be cached.
  */
 final class DataCache {
   static final String FOLDER = "/opt/ordeal/data";

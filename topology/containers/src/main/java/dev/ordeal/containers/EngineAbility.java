@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Something that not every engine can do, and that a part of Ordeal needs.
+ * A feature that not every container engine has, and that a part of Ordeal needs.
  *
  * @param name a short description
  * @param obstacle why this engine cannot do it; empty if it can

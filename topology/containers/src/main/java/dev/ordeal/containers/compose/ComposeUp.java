@@ -19,7 +19,7 @@ import org.testcontainers.DockerClientFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs Compose on a project of Ordeal's making, which is passed through a pipe: it holds passwords.
+ * Runs Compose on the project of a copy, which is passed through a pipe because it holds passwords.
  *
  * @param id the project's name
  * @param original the user's project, for its folder and its variables

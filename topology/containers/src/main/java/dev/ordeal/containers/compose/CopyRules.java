@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The nftables rules that send the members' connections through links, and make them arrive as if
- * there were none. Each method returns a table for one network namespace.
+ * The nftables rules that redirect the connections between the members of a Compose copy through
+ * Toxiproxy, without the members noticing. Each method returns a table for one network namespace.
  *
  * <p>Members may share several networks, while a link has one upstream address. So Toxiproxy's
  * namespace remembers in which network a link was last dialed, and puts the number of that network

@@ -22,9 +22,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the mounts of a user's project become in its copy. What is only read is a snapshot ({@link
- * CopyInputs}). What may be written is a file or a volume of the copy's own, shared where the
- * original was, and restored for each trial.
+ * Maps the mounts of a user's Compose project to the volumes of its copy. What is only read is a
+ * snapshot ({@link CopyInputs}). What may be written is a file or a volume of the copy's own,
+ * shared where the original was, and restored for each trial.
  */
 final class CopyVolumes {
   private static final String WRITABLE = "-writable";

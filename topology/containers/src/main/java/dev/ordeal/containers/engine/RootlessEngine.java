@@ -4,7 +4,10 @@ import com.github.dockerjava.api.model.Info;
 import java.util.List;
 import org.testcontainers.utility.ComparableVersion;
 
-/** What differs when the engine runs without root: its networks are in a namespace of its own. */
+/**
+ * Adapts Ordeal to a container engine that runs without root, whose networks are in a namespace of
+ * its own.
+ */
 public final class RootlessEngine {
   private static final String SECURITY_OPTION = "name=rootless";
 

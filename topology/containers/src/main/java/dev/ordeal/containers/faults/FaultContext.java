@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * What faults need to be applied, checked and healed.
+ * The access to containers and links that faults need to be applied, checked and healed.
  *
  * @param keys the agents' keys in the store, if they have any there
  * @param member the container of a node, store member or proxy

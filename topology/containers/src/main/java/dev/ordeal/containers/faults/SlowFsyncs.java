@@ -8,8 +8,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Checks a store member's own statistics for slow fsync calls. It considers only the calls since
- * the previous check, because over a longer time fast calls would hide a slow one.
+ * Checks a store member's own statistics for slow fsync calls, to see that a slow disk took effect.
+ * It considers only the calls since the previous check, because over a longer time fast calls would
+ * hide a slow one.
  */
 final class SlowFsyncs implements InjectedFault.Check {
   private final Statistics statistics;

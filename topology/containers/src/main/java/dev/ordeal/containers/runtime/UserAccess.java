@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** How the applications and commands of users reach a running environment. */
+/** Gives a user's applications and commands access to a running environment in containers. */
 record UserAccess(EnvironmentPlan plan, ContainerSet containers, EnvironmentClients clients) {
   static Database database(EnvironmentPlan plan, Addresses addresses, Login login) {
     Function<Link, String> host =

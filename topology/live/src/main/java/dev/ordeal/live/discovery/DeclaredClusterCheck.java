@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares a look at the services with what the environment file declares. */
+/**
+ * Checks that the running services of a Compose project's copy match the cluster that its
+ * environment file declares.
+ */
 record DeclaredClusterCheck(DeclaredCluster cluster, List<SeenService> services) {
   private static final String HINT =
       "correct the file, or write it again with `ordeal adopt --start --force`";

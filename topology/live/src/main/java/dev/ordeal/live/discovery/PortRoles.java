@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What each port of a proxy is for, by where its sessions have landed. */
+/**
+ * Tells whether each port of a proxy is for writes or for reads, by where its test sessions have
+ * landed.
+ */
 record PortRoles(RouteGraph graph, Cluster cluster) {
   /** For proxies whose health checks are unknown. */
   private static final Duration LEAST_SETTLING = Duration.ofSeconds(3);

@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes a project whose cluster is healthy and whose route is chosen. */
+/**
+ * Builds the description of a discovered Compose project, once its cluster is healthy and its route
+ * is chosen.
+ */
 record ProjectDescription(List<SeenService> services, Cluster cluster, RouteChoice route) {
   private static final Map<String, String> PRODUCTS =
       Map.of("haproxy", "HAProxy", "pgbouncer", "PgBouncer", "pgpool", "Pgpool");

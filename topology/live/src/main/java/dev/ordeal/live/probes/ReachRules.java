@@ -12,7 +12,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Derives from an error how far a request got; the innermost cause that shows it decides. */
+/**
+ * Classifies the error of a probe's request as refused, unanswered or failed; the innermost cause
+ * that shows it decides.
+ */
 public final class ReachRules {
   private ReachRules() {}
 

@@ -9,7 +9,10 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** How the reference agent differs from Patroni for a client of the REST API. */
+/**
+ * The differences between the REST APIs of the reference agent and of Patroni that the probes have
+ * to know.
+ */
 public final class ReferenceAgent {
   private static final Duration LEAST_TTL = Duration.ofSeconds(2);
   private static final Duration LEAST_TIME = Duration.ofMillis(500);

@@ -1,6 +1,6 @@
 package dev.ordeal.live.sessions;
 
-/** SQL that the workload and the probes share. */
+/** The SQL fragments that the workload and the probes share. */
 public final class Sql {
   /** The timeline that a server in recovery follows, or that a primary writes on. */
   public static final String TIMELINE =

@@ -5,9 +5,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The PostgreSQL parameters of a user's machines that make no sense in Ordeal's images: they name
- * addresses, paths, certificates and libraries, move the log, or ask for memory and disk that a
- * container lacks.
+ * The PostgreSQL parameters in a user's configuration that are not imported, since they make no
+ * sense in Ordeal's images: they name addresses, paths, certificates and libraries, move the log,
+ * or ask for memory and disk that a container lacks.
  */
 public final class ForeignParameters {
   private static final Pattern FOREIGN =

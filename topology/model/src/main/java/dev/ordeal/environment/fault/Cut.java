@@ -4,10 +4,10 @@ import dev.ordeal.environment.Link;
 import java.util.List;
 
 /**
- * Links carry no data. {@link Manner#SILENCE}: packets are dropped, connects get no answer, and
- * open connections continue after healing. {@link Manner#REFUSAL}: connections are closed and new
- * ones refused. {@link Manner#STALL}: connections are accepted, but no data arrives. Exercises
- * network partitions.
+ * The fault {@code cut}: links between members carry no data. {@link Manner#SILENCE}: packets are
+ * dropped, connects get no answer, and open connections continue after healing. {@link
+ * Manner#REFUSAL}: connections are closed and new ones refused. {@link Manner#STALL}: connections
+ * are accepted, but no data arrives. Exercises network partitions.
  *
  * @param flows the links that are cut, with the directions
  */

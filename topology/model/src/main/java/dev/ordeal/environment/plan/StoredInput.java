@@ -4,7 +4,10 @@ import dev.ordeal.yaml.Position;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Recognizes the files of a run folder, which must open even if they could no longer be run. */
+/**
+ * Tells whether a scenario or environment file belongs to a stored run, which must open even if it
+ * could no longer be run.
+ */
 public final class StoredInput {
   private StoredInput() {}
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a number of client sessions have landed.
+ * The nodes on which a number of test sessions through the clients' route have landed.
  *
  * @param failure why writing failed, unless a standby refused it
  * @param readFailure why reading failed
