@@ -1,4 +1,4 @@
-# Ordeal with its own Java runtime and the docker client. docker/ordeal/run-beside-engine uses this image if
+# Ordeal with its own Java runtime and the docker client. docker/ordeal/run-on-engine-host uses this image if
 # the engine's containers are unreachable from outside, or if there is no JDK.
 #
 #     docker build -t ordeal/ordeal:local -f docker/ordeal/Dockerfile .

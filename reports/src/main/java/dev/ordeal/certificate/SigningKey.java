@@ -61,7 +61,7 @@ public final class SigningKey {
    *     a run folder or a repository
    */
   public static SigningKey at(Path file) {
-    // Set in the container of docker/ordeal/run-beside-engine, which gets no private key.
+    // Set in the container of docker/ordeal/run-on-engine-host, which gets no private key.
     String program = System.getenv("ORDEAL_SIGNER");
     if (program != null) {
       return of(new OutsideSigner(program, file));

@@ -131,7 +131,7 @@ public final class Ordeal {
    *
    * @param mayRun the other commands get only their name and description
    */
-  private static CommandLine commandLine(Predicate<String> mayRun) {
+  static CommandLine commandLine(Predicate<String> mayRun) {
     var ordeal = new CommandLine(new Ordeal());
     ordeal
         .getHelpSectionMap()

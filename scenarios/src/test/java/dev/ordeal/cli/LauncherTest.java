@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class LauncherTest {
   private static final String HERE = "process of this machine";
-  private static final String BESIDE = "container beside the engine";
+  private static final String THERE = "container on the engine's host";
+  private static final String PROMISES = "\npromises: { writes-out: { at-most: 30s } }";
   private static final String RUN = "run server-crashes";
 
   @TempDir Path home;
@@ -34,10 +35,16 @@ class LauncherTest {
   @BeforeEach
   void writeInstallation() throws IOException {
     Files.copy(Path.of(System.getProperty("ordeal.home"), "ordeal"), home.resolve("ordeal"));
+    Path parts = Files.createDirectories(home.resolve("docker/launcher.d"));
+    try (var files = Files.list(Path.of(System.getProperty("ordeal.home"), "docker/launcher.d"))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, parts.resolve(file.getFileName()));
+      }
+    }
     writeProgram("docker/find-jdk", "echo " + home.resolve("jdk"));
     writeProgram("docker/setup", "exit 0");
-    writeProgram("docker/ordeal/run-beside-engine", "echo \"" + BESIDE + ": $*\"");
-    writeProgram("jdk/bin/java", "echo '" + HERE + "'");
+    writeProgram("docker/ordeal/run-on-engine-host", "echo \"" + THERE + ": $*\"");
+    writeJava("jdk", "echo '" + HERE + "'");
     writeProgram("commands/docker", "exit 0");
   }
 
@@ -48,6 +55,28 @@ class LauncherTest {
     assertThat(file.toFile().setExecutable(true)).isTrue();
   }
 
+  /** Prints the answer of {@link CommandNeeds} that {@link #launched} has got without a new JVM. */
+  private void writeJava(String folder, String commands) throws IOException {
+    writeProgram(
+        folder + "/bin/java",
+        "if [[ $* == *CommandNeeds ]]; then cat >/dev/null; echo needs $NEEDS; [ -n \"$NEEDS\" ]; exit; fi\n"
+            + commands);
+  }
+
+  private void useRealJava() throws IOException {
+    writeProgram(
+        "jdk/bin/java",
+        """
+        while [[ $1 != dev.ordeal.* ]]; do options+=("$1") && shift; done
+        exec '%s/bin/java' "${options[@]}" -cp '%s' "$@"
+        """
+            .formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
+  }
+
+  private static String answerTo(String arguments) {
+    return CommandNeeds.of(arguments.split(" ", -1)).map(CommandNeeds::word).orElse("");
+  }
+
   private String launched(String arguments, Map<String, String> variables) throws Exception {
     var command = new ProcessBuilder("bash", home.resolve("ordeal").toString());
     command.command().addAll(List.of(arguments.split(" ")));
@@ -55,6 +84,7 @@ class LauncherTest {
     environment.keySet().removeIf(name -> name.matches("(DOCKER|ORDEAL)_.*"));
     environment.put("DOCKER_CONFIG", home.toString());
     environment.merge("PATH", home + "/commands", (path, first) -> first + ":" + path);
+    environment.put("NEEDS", answerTo(arguments));
     environment.putAll(variables);
     Process process = command.redirectErrorStream(true).start();
     process.getOutputStream().close();
@@ -65,9 +95,10 @@ class LauncherTest {
 
   @ParameterizedTest
   @ValueSource(strings = {RUN, "fault --heal", "down", "up three-nodes"})
-  void what_speaks_to_members_of_a_remote_engine_runs_beside_it(String arguments) throws Exception {
+  void what_speaks_to_members_of_a_remote_engine_runs_on_its_host(String arguments)
+      throws Exception {
     assertThat(launched(arguments, Map.of("DOCKER_HOST", "tcp://docker:2375")))
-        .isEqualTo(BESIDE + ": " + arguments);
+        .isEqualTo(THERE + ": " + arguments);
   }
 
   @ParameterizedTest
@@ -86,7 +117,7 @@ class LauncherTest {
     }
     // The file of a socket stays; one that answers all the same was mounted from elsewhere.
     assertThat(socket).exists();
-    assertThat(launched(RUN, variables)).isEqualTo(BESIDE + ": " + RUN);
+    assertThat(launched(RUN, variables)).isEqualTo(THERE + ": " + RUN);
     writeProgram("commands/docker", "exit 1");
     assertThat(launched(RUN, variables)).isEqualTo(HERE);
   }
@@ -95,13 +126,13 @@ class LauncherTest {
   void the_engine_of_the_current_context_counts() throws Exception {
     Files.writeString(home.resolve("config.json"), "{\"currentContext\": \"far\"}");
     writeProgram("commands/docker", "echo ssh://far");
-    assertThat(launched(RUN, Map.of())).isEqualTo(BESIDE + ": " + RUN);
+    assertThat(launched(RUN, Map.of())).isEqualTo(THERE + ": " + RUN);
   }
 
   @Test
-  void without_a_jdk_everything_runs_beside_an_engine_that_answers() throws Exception {
+  void without_a_jdk_everything_runs_on_the_host_of_an_engine_that_answers() throws Exception {
     writeProgram("docker/find-jdk", "exit 1");
-    assertThat(launched("list", Map.of())).isEqualTo(BESIDE + ": list");
+    assertThat(launched("list", Map.of())).isEqualTo(THERE + ": list");
     writeProgram("commands/docker", "exit 1");
     assertThat(launched("list", Map.of())).contains("could not find JDK 25");
   }
@@ -119,7 +150,7 @@ class LauncherTest {
     writeProgram("docker/take-turns", "exit 0");
     writeProgram("docker/ordeal/build-image", "echo building >&2");
     writeProgram("docker/ordeal/unpack", Files.readString(real.resolve("docker/ordeal/unpack")));
-    writeProgram("image/java/bin/java", runtime);
+    writeJava("image/java", runtime);
     Files.createDirectories(home.resolve("image/scenarios/target/lib"));
     writeProgram("commands/docker", "[ $1 != cp ] || cp -R %s/image \"$3\"".formatted(home));
     Path commands = Files.createDirectory(home.resolve("system"));
@@ -181,7 +212,7 @@ class LauncherTest {
   @Test
   void in_its_image_a_rootless_engine_without_its_bridge_gets_the_setting_that_it_needs()
       throws Exception {
-    writeProgram("java/bin/java", "echo '" + HERE + "'");
+    writeJava("java", "echo '" + HERE + "'");
     writeProgram(
         "commands/docker", "[[ $1 == info ]] && echo \"[$SECURITY]\" || echo no-such-bridge");
     String engine = "tcp://docker:2375";
@@ -209,41 +240,61 @@ class LauncherTest {
     writeProgram("commands/docker-compose", "exit 1");
     String adopt = "adopt " + Files.writeString(home.resolve("compose.yaml"), "services: {}");
     Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
+    assertThat(launched(adopt, here)).isEqualTo(HERE);
+    assertThat(launched(adopt + " --start", here)).contains("setting up");
+
+    useRealJava();
     assertThat(launched(adopt, here))
         .doesNotContain("setting up")
-        .contains("Docker Compose 2 is not installed; install it")
-        .endsWith(HERE);
-    assertThat(launched(adopt + " --start", here)).contains("setting up");
+        .containsOnlyOnce("Docker Compose 2 is not installed; install it");
   }
 
   @Test
   void a_scenario_with_many_idle_clients_gets_a_small_young_generation() throws Exception {
-    writeProgram("jdk/bin/java", "echo \"$*\"");
-    Path folder = Files.createDirectories(home.resolve("scenarios/library/production"));
-    Path file = Files.writeString(folder.resolve("many.yaml"), "workload: { idle-clients: 5000 }");
-    Files.writeString(folder.resolve("few.yaml"), "workload: { idle-clients: 20 }");
-    Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
+    writeJava("jdk", "echo \"$*\"");
+    String scenario =
+        "scenario: x\nenvironment: three-nodes\nsteps: [wait: 1s]\nworkload: { writes: 1/s, idle-clients: %d }"
+            + PROMISES;
+    Path many = Files.writeString(home.resolve("many.yaml"), scenario.formatted(100));
+    Path few = Files.writeString(home.resolve("few.yaml"), scenario.formatted(20));
     Path objective =
         Files.writeString(
-            home.resolve("goal.yaml"), "objective: x\nscenarios:\n  - production/many\n");
-    for (String name :
+            home.resolve("goal.yaml"),
+            "objective: x\nscenarios: [few.yaml, many.yaml]\npromises: { writes-out: { at-most: 30s, in: 90% } }");
+    Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
+
+    for (String arguments :
         List.of(
-            file.toString(),
-            "many",
-            "production/many.yaml",
-            "production",
-            folder.toString(),
-            objective.toString())) {
-      assertThat(launched("run " + name, here)).contains("-Xmn32m");
+            "run " + many,
+            "trials " + few + " " + many,
+            "run production/two-thousand-sessions",
+            "certify " + objective)) {
+      assertThat(launched(arguments, here)).contains("-Xmn32m", "parallelism=8");
     }
-    assertThat(launched("run few", here)).endsWith("run few").doesNotContain("-Xmn32m");
+    assertThat(launched("run " + few, here)).contains("parallelism=8").doesNotContain("-Xmn32m");
+  }
+
+  @Test
+  void a_simulated_run_starts_one_jvm() throws Exception {
+    writeProgram("jdk/bin/java", "echo \"${*: -1}\" >>" + home.resolve("starts"));
+
+    launched(RUN + " --world simulated", Map.of());
+
+    assertThat(home.resolve("starts")).hasContent("simulated");
+  }
+
+  @Test
+  void the_variable_of_the_github_action_adds_no_argument() throws Exception {
+    writeJava("jdk", "echo \"$*\"");
+
+    assertThat(launched("list", Map.of("ORDEAL_ARGUMENTS", "--quick"))).endsWith("Ordeal list");
   }
 
   @Test
   void the_user_can_decide() throws Exception {
     Map<String, String> remote = Map.of("DOCKER_HOST", "tcp://docker:2375", "ORDEAL_WHERE", "here");
     assertThat(launched(RUN, remote)).isEqualTo(HERE);
-    assertThat(launched("list", Map.of("ORDEAL_WHERE", "engine"))).isEqualTo(BESIDE + ": list");
+    assertThat(launched("list", Map.of("ORDEAL_WHERE", "engine"))).isEqualTo(THERE + ": list");
     assertThat(launched("list", Map.of("ORDEAL_WHERE", "moon")))
         .isEqualTo("ordeal: invalid value 'moon' for ORDEAL_WHERE; expected here or engine");
   }
@@ -268,6 +319,27 @@ class LauncherTest {
         .containsExactly("observe", url, "--for", "5m");
   }
 
+  private String withDrillFiles(String arguments) throws IOException {
+    Files.writeString(
+        Files.createDirectory(home.resolve("environments")).resolve("shop.yaml"),
+        """
+        existing:
+          cluster: shop
+          system-identifier: "1"
+          writes: postgresql://app@db.example/shop
+          members:
+            db1: { postgresql: db1.example:5432, rest-api: http://db1.example:8008 }
+            db2: { postgresql: db2.example:5432, rest-api: http://db2.example:8008 }
+        """);
+    String drill =
+        "scenario: x\nenvironment: 'shop' # ours\nworkload: { writes: 1/s }\nsteps: [%s]"
+            + PROMISES;
+    Files.writeString(home.resolve("drill.yaml"), drill.formatted("wait: 1s"));
+    Files.writeString(home.resolve("invalid-drill.yaml"), drill.formatted("wiat: 1s"));
+    Files.writeString(home.resolve("invalid.yaml"), "scenario: x");
+    return arguments.replace("HOME", home.toString());
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -276,14 +348,73 @@ class LauncherTest {
         RUN + " --world Simulated",
         "run --version",
         "run HOME/drill.yaml",
+        "run HOME/invalid.yaml",
+        RUN + " --no-such-option",
         RUN + " --environment HOME/environments/shop.yaml"
       })
   void a_command_that_needs_no_engine_sets_none_up(String arguments) throws Exception {
     writeProgram("docker/setup", "[ \"${1:-}\" != --look ] && echo \"setup $*\"");
-    writeProgram("environments/shop.yaml", "existing: {}");
-    Files.writeString(home.resolve("drill.yaml"), "environment: 'shop' # ours\n");
     Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
-    assertThat(launched(arguments.replace("HOME", home.toString()), here)).isEqualTo(HERE);
+
+    assertThat(launched(withDrillFiles(arguments), here)).isEqualTo(HERE);
     assertThat(launched(RUN, here)).startsWith("setup --ask");
+  }
+
+  @Test
+  void the_files_of_an_invalid_drill_are_not_sent_to_a_remote_engine() throws Exception {
+    useRealJava();
+    Map<String, String> remote = Map.of("DOCKER_HOST", "tcp://docker:2375");
+
+    assertThat(launched(withDrillFiles("run HOME/invalid-drill.yaml"), remote))
+        .contains("did you mean `wait`");
+    assertThat(launched("run " + home + "/invalid.yaml", remote)).startsWith(THERE);
+  }
+
+  @Test
+  void an_engine_is_set_up_for_a_first_run_unless_its_file_is_missing() throws Exception {
+    writeProgram("docker/find-jdk", "[ -e %1$s/installed ] && echo %1$s/jdk".formatted(home));
+    writeProgram(
+        "docker/setup",
+        "[ \"$1\" = --look ] || touch %1$s/installed; [ -e %1$s/installed ]".formatted(home));
+    Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
+
+    assertThat(launched("run typo.yaml", here)).isEqualTo("typo.yaml:1:1: there is no such file");
+    assertThat(launched(RUN + " --world simulated", here)).contains("could not find JDK 25");
+    assertThat(launched(RUN, here)).isEqualTo(HERE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          run server-crashes                                       | containers
+          trials server-crashes --world simulated,containers       | containers
+          compare server-crashes --environment three-nodes,five-stores | containers
+          run /dev/null                                            | containers
+          up three-nodes                                           | containers
+          soak                                                     | containers
+          calibrate                                                | containers
+          doctor                                                   | containers
+          assess HOME                                              | containers
+          adopt --start                                            | containers
+          adopt                                                    | nothing
+          calibrate --from=runs                                    | nothing
+          run server-crashes --world=simulated                     | nothing
+          up -h                                                    | nothing
+          adopt http://db1:8008                                    | running-cluster
+          run server-crashes --confirm shop                        | running-cluster
+          trials HOME/drill.yaml                                   | running-cluster
+          run HOME/drill.yaml --environment three-nodes            | containers
+          run server-crashes --environment=HOME/environments/shop.yaml | running-cluster
+          assess HOME/environments/shop.yaml                       | running-cluster
+          """)
+  void the_guess_without_java_agrees_with_java(String given, String needs) throws Exception {
+    String arguments = withDrillFiles(given);
+    writeProgram(
+        "ordeal", "source %s/docker/launcher.d/bootstrap.sh; guess_needs \"$@\"".formatted(home));
+
+    assertThat(answerTo(arguments)).isEqualTo(needs);
+    assertThat(launched(arguments, Map.of())).isEqualTo(needs);
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which files go into the container of {@code docker/ordeal/run-beside-engine}. */
+/** Which files go into the container of {@code docker/ordeal/run-on-engine-host}. */
 class NeededFilesTest {
   private static final Path SCRIPT =
       Path.of(System.getProperty("ordeal.home"), "docker/ordeal/needed-files");

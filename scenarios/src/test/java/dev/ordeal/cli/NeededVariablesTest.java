@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which variables go into the container of {@code docker/ordeal/run-beside-engine}. */
+/** Which variables go into the container of {@code docker/ordeal/run-on-engine-host}. */
 class NeededVariablesTest {
   private static final Path SCRIPT =
       Path.of(System.getProperty("ordeal.home"), "docker/ordeal/needed-variables");

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * In virtual time, in which the schedule is exact; {@code doctor --throughput} measures how well a
- * machine keeps it.
+ * In virtual time, in which the schedule is exact; {@code scenarios/benchmarks/measure
+ * --throughput} measures how well a machine keeps it.
  */
 class WorkloadTest {
   /** A workload on its own database. */

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 /**
  * A spare beside an environment in which a trial has left rows: when it is taken it is empty, has
  * the same leader as before, and is ready in less time than a lease lasts, whether or not its own
- * lease expired while it was frozen. {@code ordeal doctor --turnover} measures that time.
+ * lease expired while it was frozen. {@code scenarios/benchmarks/measure --turnover} measures that
+ * time.
  */
 @Tag("container")
 @Tag("full")

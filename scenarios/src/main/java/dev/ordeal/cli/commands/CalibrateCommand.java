@@ -1,7 +1,7 @@
 package dev.ordeal.cli.commands;
 
-import dev.ordeal.benchmarks.Benchmarks;
-import dev.ordeal.benchmarks.LoggedTimes;
+import dev.ordeal.calibration.LoggedTimes;
+import dev.ordeal.calibration.TestBench;
 import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.options.Seeds;
 import dev.ordeal.cli.options.TrialOptions;
@@ -61,8 +61,8 @@ public final class CalibrateCommand extends Subcommand {
   }
 
   private DelaysFile measure(PrintWriter out) {
-    try (Benchmarks benchmarks = Benchmarks.open(out)) {
-      return benchmarks.delays(Delays.shipped(), into.resolveSibling(into.getFileName() + ".logs"));
+    try (TestBench bench = TestBench.open(out)) {
+      return bench.delays(Delays.shipped(), into.resolveSibling(into.getFileName() + ".logs"));
     }
   }
 

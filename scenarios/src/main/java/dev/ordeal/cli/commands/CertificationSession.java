@@ -1,6 +1,6 @@
 package dev.ordeal.cli.commands;
 
-import dev.ordeal.benchmarks.Benchmarks;
+import dev.ordeal.calibration.TestBench;
 import dev.ordeal.certificate.InstrumentError;
 import dev.ordeal.certificate.TrialSafety;
 import dev.ordeal.certify.CertificationPlan;
@@ -150,7 +150,7 @@ final class CertificationSession {
     }
     out.println("Calibrating with outages of known length; this takes about a minute ...");
     out.flush();
-    InstrumentError error = Benchmarks.instrumentError(state.folder().resolve("instrument"));
+    InstrumentError error = TestBench.instrumentError(state.folder().resolve("instrument"));
     CertificationState.write(state.folder(), error);
     out.printf(
         Locale.ROOT,

@@ -96,7 +96,7 @@ public final class VerifyCommand extends Subcommand {
   /** What should have been compared, and could not be. */
   private final List<String> unchecked = new ArrayList<>();
 
-  /** For {@code docker/ordeal/run-beside-engine}, which then copies these files in. */
+  /** For {@code docker/ordeal/run-on-engine-host}, which then copies these files in. */
   @Option(
       names = "--list-not-found",
       hidden = true,

@@ -32,7 +32,6 @@ class OutputFolderTest {
         "compare " + SCENARIO + " --runs",
         "soak --runs",
         "replay 1 --runs",
-        "doctor --calibrate --runs",
         "explore --folder",
         "calibrate --into",
       })

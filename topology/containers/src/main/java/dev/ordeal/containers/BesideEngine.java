@@ -27,7 +27,7 @@ public record BesideEngine(String script, Map<String, String> variables) {
 
   /** Uses the script of the installation. */
   public static BesideEngine ofThisProcess() {
-    return new BesideEngine("docker/ordeal/run-beside-engine", System.getenv());
+    return new BesideEngine("docker/ordeal/run-on-engine-host", System.getenv());
   }
 
   /**

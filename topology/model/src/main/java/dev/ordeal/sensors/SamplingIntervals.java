@@ -10,8 +10,8 @@ import java.time.Duration;
  * at once; everything else changes no faster than the loops of agents and proxies. Without recent
  * events the sensors sample less often, but for those that checks rely on, the interval plus a
  * timeout must stay below the gap that makes a check inconclusive (1 s). At rest they may together
- * use 15 % of one core ({@code ordeal doctor --at-rest}), since a larger load would distort the
- * run.
+ * use 15 % of one core ({@code scenarios/benchmarks/measure --at-rest}), since a larger load would
+ * distort the run.
  */
 public record SamplingIntervals(
     Interval server,

@@ -127,7 +127,7 @@ public final class MemberReach {
     return "here".equals(place)
         ? "unset ORDEAL_WHERE=here so that Ordeal can run in a container next to them; rootless"
             + " Podman is not supported"
-        : "use docker/ordeal/run-beside-engine instead of ./ordeal, which runs on the engine's"
+        : "use docker/ordeal/run-on-engine-host instead of ./ordeal, which runs on the engine's"
             + " machine";
   }
 

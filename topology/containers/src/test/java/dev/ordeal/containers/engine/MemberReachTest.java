@@ -39,8 +39,8 @@ class MemberReachTest {
   @Test
   void a_run_that_is_beside_the_engine_already_is_not_sent_there_again() {
     Info engine = engine("26.1.5+dfsg1", "name=seccomp");
-    assertThat(MemberReach.advice(null, engine)).contains("docker/ordeal/run-beside-engine");
-    assertThat(MemberReach.advice("here", engine)).doesNotContain("run-beside-engine");
+    assertThat(MemberReach.advice(null, engine)).contains("docker/ordeal/run-on-engine-host");
+    assertThat(MemberReach.advice("here", engine)).doesNotContain("run-on-engine-host");
   }
 
   @ParameterizedTest
@@ -51,14 +51,14 @@ class MemberReachTest {
         .allSatisfy(advice ->
             assertThat(advice)
                 .contains("DOCKERD_ROOTLESS_ROOTLESSKIT_DETACH_NETNS=false")
-                .doesNotContain("run-beside-engine", "Podman"));
+                .doesNotContain("run-on-engine-host", "Podman"));
   }
 
   @Test
   void other_engines_reach_their_containers_from_the_host_network() {
     assertThat(List.of(engine("29.4.3", "name=rootless"), engine("29.5.0", "name=seccomp")))
         .allSatisfy(
-            engine -> assertThat(MemberReach.advice(null, engine)).contains("run-beside-engine"));
+            engine -> assertThat(MemberReach.advice(null, engine)).contains("run-on-engine-host"));
   }
 
   private static Info engine(String version, String securityOption) {

@@ -21,6 +21,9 @@ public final class ComposeCommand {
 
   private static @Nullable List<String> found;
 
+  /** The launcher sets this property. */
+  private static boolean mayDownload = Boolean.getBoolean("ordeal.download-compose");
+
   private ComposeCommand() {}
 
   /**
@@ -33,14 +36,33 @@ public final class ComposeCommand {
     if (known != null) {
       return known;
     }
-    for (List<String> command : candidates()) {
-      if (answers(command)) {
-        found = command;
-        return command;
+    do {
+      for (List<String> command : candidates()) {
+        if (answers(command)) {
+          found = command;
+          return command;
+        }
       }
-    }
+    } while (download());
     throw new ComposeFailed(
         "could not find Docker Compose v2; install it, or run docker/compose to download it");
+  }
+
+  /** Whether Compose was downloaded now. This is tried once, and never sets up an engine. */
+  private static boolean download() {
+    if (!mayDownload) {
+      return false;
+    }
+    mayDownload = false;
+    String script = System.getProperty("ordeal.home") + "/docker/compose";
+    try {
+      return new ProcessBuilder(script, "--no-setup").inheritIO().start().waitFor() == 0;
+    } catch (IOException e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   /** Fails if the project has hooks that the installed Compose would silently ignore. */
