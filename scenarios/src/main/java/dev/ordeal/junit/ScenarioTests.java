@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.ordeal.adopt.Adoption;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
-import dev.ordeal.containers.BesideEngine;
+import dev.ordeal.containers.EngineHost;
 import dev.ordeal.containers.ImageSetup;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.engine.Judgement;
@@ -79,7 +79,7 @@ public final class ScenarioTests implements AutoCloseable {
   private final Optional<String> store;
   private final boolean inSimulation;
   private final Optional<Application.Starter> application;
-  private final BesideEngine besideEngine;
+  private final EngineHost engineHost;
   private final StartNotes notes;
 
   /** Uses seed 1 and does nothing with the results. */
@@ -94,11 +94,10 @@ public final class ScenarioTests implements AutoCloseable {
    * @param afterwards called with every result, for example to write a report
    */
   public ScenarioTests(Path runs, long seed, Consumer<Trial.Result> afterwards) {
-    this(runs, seed, afterwards, BesideEngine.ofThisProcess());
+    this(runs, seed, afterwards, EngineHost.ofThisProcess());
   }
 
-  ScenarioTests(
-      Path runs, long seed, Consumer<Trial.Result> afterwards, BesideEngine besideEngine) {
+  ScenarioTests(Path runs, long seed, Consumer<Trial.Result> afterwards, EngineHost engineHost) {
     this.runs = runs;
     this.seed = seed;
     this.afterwards = afterwards;
@@ -108,7 +107,7 @@ public final class ScenarioTests implements AutoCloseable {
     store = Optional.empty();
     inSimulation = false;
     application = Optional.empty();
-    this.besideEngine = besideEngine;
+    this.engineHost = engineHost;
     notes = new StartNotes(note -> System.err.println("ordeal: " + note));
   }
 
@@ -124,7 +123,7 @@ public final class ScenarioTests implements AutoCloseable {
     seed = others.seed;
     afterwards = others.afterwards;
     series = others.series;
-    besideEngine = others.besideEngine;
+    engineHost = others.engineHost;
     notes = others.notes;
     this.environment = environment;
     this.agent = agent;
@@ -232,7 +231,7 @@ public final class ScenarioTests implements AutoCloseable {
 
   private void runAndCompare(Path file) {
     var problems = new Problems();
-    // Only the run beside the engine can tell what a draft supports.
+    // Only the run on the engine's host can tell what a draft supports.
     boolean isDraft = !inSimulation && chosenPlan().filter(Drafts::isDraft).isPresent();
     Optional<Scenario> scenario =
         isDraft
@@ -256,7 +255,7 @@ public final class ScenarioTests implements AutoCloseable {
     if (applicability.decision() == Applicability.Decision.NOT_APPLICABLE) {
       Assumptions.abort(applicability.obstacles().getFirst().toString());
     }
-    boolean elsewhere = !inSimulation && besideEngine.isNeeded();
+    boolean elsewhere = !inSimulation && engineHost.isNeeded();
     application.ifPresent(_ -> SuppliedApplication.require(scenario.get(), file, elsewhere));
     if (!inSimulation && !elsewhere) {
       ImageSetup.ifNeeded();
@@ -271,14 +270,14 @@ public final class ScenarioTests implements AutoCloseable {
                 + seed);
     Trial.Result result =
         elsewhere
-            ? new RunBesideEngine(
+            ? new RunOnEngineHost(
                     scenario.filter(_ -> !isDraft).filter(own -> !Drafts.isDraft(own.plan())),
                     file,
                     environment,
                     agent,
                     store,
                     seed)
-                .run(besideEngine, folder)
+                .run(engineHost, folder)
             : run(scenario.get(), file, folder);
     afterwards.accept(result);
     Judgement judgement = result.judgement();
@@ -305,7 +304,7 @@ public final class ScenarioTests implements AutoCloseable {
 
   /** A draft stays as it is if no copy is going to be started from this process. */
   private Optional<String> observe(Path file, String text, EnvironmentPlan draft) {
-    if (inSimulation || besideEngine.isNeeded()) {
+    if (inSimulation || engineHost.isNeeded()) {
       return Optional.empty();
     }
     ImageSetup.ifNeeded();

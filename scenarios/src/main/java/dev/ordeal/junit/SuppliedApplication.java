@@ -13,17 +13,17 @@ import java.nio.file.Path;
 record SuppliedApplication(ScenarioEngine.Preparation preparation, Application.Starter starter)
     implements ScenarioEngine.Preparation {
   /**
-   * @param isBesideEngine whether the run takes place in another process
+   * @param isOnEngineHost whether the run takes place in another process
    * @throws AssertionError if the test's code cannot be the application of this run
    */
-  static void require(Scenario scenario, Path file, boolean isBesideEngine) {
+  static void require(Scenario scenario, Path file, boolean isOnEngineHost) {
     if (scenario.workload().application().filter(load -> load.http().isEmpty()).isEmpty()) {
       throw new AssertionError(
           file
               + " does not call the test's code; set `application: { rate: 50/s }` in its workload,"
               + " without `image` or `service`");
     }
-    if (isBesideEngine) {
+    if (isOnEngineHost) {
       throw new AssertionError(
           "this process cannot reach the engine's containers, so its code cannot be the"
               + " application; run it from an image, with `application: { image: ... }` in "

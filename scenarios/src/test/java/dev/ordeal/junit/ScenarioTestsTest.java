@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checks.Outcome;
-import dev.ordeal.containers.BesideEngine;
+import dev.ordeal.containers.EngineHost;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.trials.Trial;
 import java.io.IOException;
@@ -92,17 +92,16 @@ class ScenarioTestsTest {
     assertThat(folder.resolve("runs")).isDirectoryContaining("glob:**/canary-1");
   }
 
-  /** A script that is called as the one that runs Ordeal beside the engine. */
-  private ScenarioTests besideEngine(List<Trial.Result> results, String commands)
-      throws IOException {
-    Path script = folder.resolve("run-beside-engine");
+  /** A script that is called as the one that runs Ordeal on the engine's host. */
+  private ScenarioTests engineHost(List<Trial.Result> results, String commands) throws IOException {
+    Path script = folder.resolve("run-on-engine-host");
     Files.writeString(script, "#!/bin/bash\n" + commands);
     assertThat(script.toFile().setExecutable(true)).isTrue();
     return new ScenarioTests(
         folder.resolve("runs"),
         1,
         results::add,
-        new BesideEngine(script.toString(), Map.of("ORDEAL_WHERE", "engine")));
+        new EngineHost(script.toString(), Map.of("ORDEAL_WHERE", "engine")));
   }
 
   @Test
@@ -118,7 +117,7 @@ class ScenarioTestsTest {
   }
 
   @Test
-  void a_draft_is_left_to_the_run_beside_the_engine() throws Throwable {
+  void a_draft_is_left_to_the_run_on_the_engine_host() throws Throwable {
     canary(TWO_WRITERS).getExecutable().execute();
     Files.writeString(folder.resolve("compose.yaml"), "services: {}");
     Path draft =
@@ -127,7 +126,7 @@ class ScenarioTestsTest {
     List<Trial.Result> results = new ArrayList<>();
     String copy = "echo \"$@\" >%1$s/arguments; cp -r %1$s/runs/canary-1 \"${@: -1}/run\"; exit 1";
 
-    try (var scenarios = besideEngine(results, copy.formatted(folder))) {
+    try (var scenarios = engineHost(results, copy.formatted(folder))) {
       scenarios.on(draft).run(folder.resolve("scenarios/canary.yaml"));
     }
 
@@ -136,14 +135,14 @@ class ScenarioTestsTest {
   }
 
   @Test
-  void where_containers_cannot_be_reached_a_run_beside_the_engine_is_judged_as_any_other()
+  void where_containers_cannot_be_reached_a_run_on_the_engine_host_is_judged_as_any_other()
       throws Throwable {
     canary(TWO_WRITERS).getExecutable().execute();
     Path file = folder.resolve("scenarios/canary.yaml");
     Path played = folder.resolve("runs/canary-1");
     List<Trial.Result> results = new ArrayList<>();
     String copy = "echo \"$@\" >%s/arguments; cp -r %s \"${@: -1}/20261222-canary\"; exit 1";
-    try (var scenarios = besideEngine(results, copy.formatted(folder, played))) {
+    try (var scenarios = engineHost(results, copy.formatted(folder, played))) {
       scenarios.under("reference:2/1/1").run(file);
     }
     Path folderOfRun = folder.resolve("runs/canary-under-reference-2-1-1-1");
@@ -158,9 +157,9 @@ class ScenarioTestsTest {
   }
 
   @Test
-  void a_run_beside_the_engine_that_fails_says_why() throws Throwable {
+  void a_run_on_the_engine_host_that_fails_says_why() throws Throwable {
     canary(QUIET);
-    try (var scenarios = besideEngine(new ArrayList<>(), "echo the engine is gone; exit 4")) {
+    try (var scenarios = engineHost(new ArrayList<>(), "echo the engine is gone; exit 4")) {
       assertThatThrownBy(() -> scenarios.run(folder.resolve("scenarios/canary.yaml")))
           .isInstanceOf(EnvironmentFailed.class)
           .hasMessageContaining("the engine is gone");

@@ -28,9 +28,9 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
  * cannot from a container of a bridge network, nor where the engine runs on another machine or in a
  * virtual one.
  *
- * <p>Beside the engine its socket and its bridges belong to the network namespace of this process,
- * which costs nothing to see. Elsewhere a container is started and contacted, once per process and
- * before the reaper, whose port may be out of reach too.
+ * <p>On the engine's host, its socket and its bridges belong to the network namespace of this
+ * process, which costs nothing to see. Elsewhere a container is started and contacted, once per
+ * process and before the reaper, whose port may be out of reach too.
  */
 public final class MemberReach {
   /** The Unix sockets of this network namespace, a line each that ends with the path. */
@@ -61,8 +61,8 @@ public final class MemberReach {
   /** Whether members can be reached. */
   public enum Finding {
     /**
-     * Something beside this process listens at the engine's socket: the engine, or what passes
-     * calls on to a virtual machine. The first network will show it.
+     * Something in this network namespace listens at the engine's socket: the engine, or what
+     * passes calls on to a virtual machine. The first network will show it.
      */
     LIKELY,
     /** A container was reached, or a bridge of the engine is an interface of this machine. */
@@ -85,7 +85,7 @@ public final class MemberReach {
     Finding known = finding;
     if (known == null) {
       // A rootless engine may listen here, but its networks are never here.
-      boolean likely = isBeside(ContainerEngine.address()) && !RootlessEngine.is(engineInfo());
+      boolean likely = listensHere(ContainerEngine.address()) && !RootlessEngine.is(engineInfo());
       known = likely ? Finding.LIKELY : tryOut(toxiproxyImage);
       // What prevented an answer, such as a missing image, may be gone at the next call.
       finding = known == Finding.UNKNOWN ? null : known;
@@ -116,7 +116,7 @@ public final class MemberReach {
   /**
    * What to do instead.
    *
-   * @param place {@code here} if the run must take place here, as beside the engine
+   * @param place {@code here} if the run must take place here, as on the engine's host
    */
   static String advice(@Nullable String place, Info engine) {
     if (RootlessEngine.detachesNetworks(engine)) {
@@ -151,7 +151,7 @@ public final class MemberReach {
     }
   }
 
-  private static boolean isBeside(URI engine) {
+  private static boolean listensHere(URI engine) {
     try {
       return "unix".equals(engine.getScheme())
           && isListed(

@@ -37,7 +37,7 @@ class MemberReachTest {
   }
 
   @Test
-  void a_run_that_is_beside_the_engine_already_is_not_sent_there_again() {
+  void a_run_that_is_on_the_engine_host_already_is_not_sent_there_again() {
     Info engine = engine("26.1.5+dfsg1", "name=seccomp");
     assertThat(MemberReach.advice(null, engine)).contains("docker/ordeal/run-on-engine-host");
     assertThat(MemberReach.advice("here", engine)).doesNotContain("run-on-engine-host");

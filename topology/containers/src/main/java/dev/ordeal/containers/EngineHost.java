@@ -20,14 +20,14 @@ import java.util.stream.Stream;
  * @param script absolute, or relative to the installation folder
  * @param variables the environment variables that decide whether it is needed
  */
-public record BesideEngine(String script, Map<String, String> variables) {
-  public BesideEngine {
+public record EngineHost(String script, Map<String, String> variables) {
+  public EngineHost {
     variables = Map.copyOf(variables);
   }
 
   /** Uses the script of the installation. */
-  public static BesideEngine ofThisProcess() {
-    return new BesideEngine("docker/ordeal/run-on-engine-host", System.getenv());
+  public static EngineHost ofThisProcess() {
+    return new EngineHost("docker/ordeal/run-on-engine-host", System.getenv());
   }
 
   /**
@@ -54,7 +54,7 @@ public record BesideEngine(String script, Map<String, String> variables) {
   private boolean lacksEngine() {
     return !variables.containsKey("DOCKER_HOST")
         && System.getProperty("os.name", "").equals("Linux")
-        && sockets().noneMatch(BesideEngine::listens);
+        && sockets().noneMatch(EngineHost::listens);
   }
 
   /** Where Testcontainers looks for an engine. */
@@ -115,7 +115,7 @@ public record BesideEngine(String script, Map<String, String> variables) {
 
   private static int await(Process process) {
     // The script ends the run and removes its containers.
-    var end = new Thread(process::destroy, "end of the run beside the engine");
+    var end = new Thread(process::destroy, "end of the run on the engine's host");
     Runtime.getRuntime().addShutdownHook(end);
     try {
       int code = process.waitFor();

@@ -1,6 +1,6 @@
 package dev.ordeal.junit;
 
-import dev.ordeal.containers.BesideEngine;
+import dev.ordeal.containers.EngineHost;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.evidence.Evidence;
@@ -23,12 +23,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A run in Ordeal's image beside the engine, whose evidence is judged here.
+ * A run in Ordeal's image on the engine's host, whose evidence is judged here.
  *
  * @param scenario empty if its environment is a draft
  * @param environment that of {@code --environment}
  */
-record RunBesideEngine(
+record RunOnEngineHost(
     Optional<Scenario> scenario,
     Path file,
     Optional<String> environment,
@@ -41,7 +41,7 @@ record RunBesideEngine(
    * @param folder the run folder, empty
    * @throws EnvironmentFailed when there is no evidence, with the reason
    */
-  Trial.Result run(BesideEngine engine, Path folder) {
+  Trial.Result run(EngineHost engine, Path folder) {
     try {
       Path arrival = Files.createTempDirectory(folder.toAbsolutePath().getParent(), "arriving-");
       try {
