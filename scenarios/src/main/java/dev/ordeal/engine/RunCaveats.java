@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Records the caveats of a run: notes on what its evidence cannot show. */
+/** Finds the caveats of a run: notes on what its evidence cannot show. */
 public final class RunCaveats {
   private static final Duration QUERY_LIMIT = Duration.ofSeconds(10);
 

@@ -7,7 +7,7 @@ import dev.ordeal.yaml.Shape;
 import java.time.Duration;
 
 /**
- * A consumer of a logical replication slot.
+ * The settings of the workload's consumer of a logical replication slot.
  *
  * @param interval between two reads
  */

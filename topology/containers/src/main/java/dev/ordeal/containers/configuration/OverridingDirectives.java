@@ -9,7 +9,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** HAProxy's directives for those keys of a proxy that override a user's file. */
+/**
+ * Translates the proxy settings by which an environment overrides a user's {@code haproxy.cfg} into
+ * HAProxy's directives.
+ */
 final class OverridingDirectives {
   private final ProxyPlan proxy;
   private final Predicate<String> isSet;

@@ -17,7 +17,7 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * How to create a container.
+ * The settings with which a container of an environment is created.
  *
  * @param hosts the entries of its hosts file, addresses by name
  * @param files by path, copied in before it starts

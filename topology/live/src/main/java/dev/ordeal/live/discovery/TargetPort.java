@@ -1,7 +1,7 @@
 package dev.ordeal.live.discovery;
 
 /**
- * A TCP port of a service.
+ * The destination of a connection in a Compose project: a service and one of its TCP ports.
  *
  * @param port {@link #UNKNOWN} if a configuration names only the host
  */
