@@ -14,6 +14,7 @@
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-world</artifactId></dependency>
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reports</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -1,9 +1,14 @@
 package dev.ordeal.adopt;
 
 import dev.ordeal.environment.compose.ComposeProject.Model;
+import dev.ordeal.environment.configuration.PatroniFile;
+import dev.ordeal.environment.configuration.PatroniStore;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.TextFile;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,6 +47,33 @@ record ComposeService(String name, JsonNode json) {
         .map(name -> Model.plain(json.path("environment").path(name).asString("")))
         .filter(value -> !value.isBlank())
         .findFirst();
+  }
+
+  private Map<String, String> variables() {
+    return json.path("environment").properties().stream()
+        .collect(
+            Collectors.toMap(Map.Entry::getKey, each -> Model.plain(each.getValue().asString(""))));
+  }
+
+  /** Empty if Patroni's configuration is in the image, or is generated in the container. */
+  Optional<PatroniFile> patroniFile() {
+    Optional<String> argument =
+        arguments("patroni(\\.py)?").flatMap(all -> all.stream().findFirst());
+    Optional<List<String>> files =
+        argument.isPresent()
+            ? argument
+                .flatMap(this::mounted)
+                .flatMap(path -> TextFile.read(path, new Problems()))
+                .map(List::of)
+            : variable(PatroniFile.VARIABLE).map(_ -> List.of());
+    return files
+        .map(texts -> PatroniFile.ofProcess(texts, variables()))
+        .filter(file -> !file.root().entries().isEmpty());
+  }
+
+  /** The store that Patroni's variables name, which a start script may put on top of any file. */
+  Optional<PatroniStore> storeOfVariables() {
+    return PatroniFile.ofProcess(List.of(""), variables()).store();
   }
 
   /** Whether the Compose file names a program for it, rather than only options. */

@@ -4,10 +4,13 @@ import dev.ordeal.adopt.Adoption.Line;
 import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposePlaces;
 import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.environment.configuration.PatroniFile;
+import dev.ordeal.environment.configuration.PatroniTimes;
 import dev.ordeal.environment.observed.ObservedProject.Timing;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +27,8 @@ public final class EnvironmentDraft {
   /** The subject of the line on times that Patroni adjusts, which only the files show. */
   public static final String ADJUSTED = "adjusted";
 
+  private static final String NO_PLACEHOLDER = "(?i)on|off|true|false|yes|no|[01]|quorum";
+
   private final List<ComposeService> services;
   private final List<ComposeService> nodes;
   private final StatedStore store;
@@ -34,7 +39,7 @@ public final class EnvironmentDraft {
   private EnvironmentDraft(ComposeProject project, List<ComposeService> services, Path folder) {
     this.services = services;
     nodes = ofKind(ServiceKind.NODES);
-    store = StatedStore.of(services, nodes, patroni());
+    store = StatedStore.of(services, nodes);
     members =
         services.stream()
             .filter(each ->
@@ -68,7 +73,7 @@ public final class EnvironmentDraft {
     // These rules concern settings that the copy omits.
     var rules = new ProjectRules(ComposeService.all(model), places, problems);
     rules.checkNetworks();
-    draft.patroni().ifPresent(rules::checkStore);
+    draft.firstPatroni().ifPresent(rules::checkStore);
     return problems.size() == before ? Optional.of(draft.adoption()) : Optional.empty();
   }
 
@@ -90,8 +95,12 @@ public final class EnvironmentDraft {
     return services.stream().map(ComposeService::name).toList();
   }
 
-  private Optional<PatroniSettings> patroni() {
-    return ofKind(List.of(ServiceKind.PATRONI)).stream().findFirst().flatMap(PatroniSettings::of);
+  private Optional<ComposeService> firstPatroni() {
+    return ofKind(List.of(ServiceKind.PATRONI)).stream().findFirst();
+  }
+
+  private Optional<PatroniFile> patroni() {
+    return firstPatroni().flatMap(ComposeService::patroniFile);
   }
 
   private Adoption adoption() {
@@ -152,14 +161,16 @@ public final class EnvironmentDraft {
             .flatMap(node -> node.variable("POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS").stream())
             .filter(count -> count.matches("[1-9]"))
             .findFirst();
-    Optional<PatroniSettings> patroni = patroni();
+    Optional<PatroniFile> patroni = patroni();
     patroni
-        .flatMap(PatroniSettings::replicationMode)
+        .filter(file -> file.setting("synchronous_mode").orElse("off").matches(NO_PLACEHOLDER))
+        .map(PatroniFile::replication)
         .or(() -> ofBitnami.map(_ -> "synchronous"))
         .ifPresent(mode -> {
           Map<String, Object> keys = new LinkedHashMap<>(Map.of("mode", mode));
           patroni
-              .map(PatroniSettings::standbys)
+              .flatMap(file -> file.number("synchronous_node_count", 1))
+              .map(String::valueOf)
               .or(() -> ofBitnami)
               .filter(count -> count.matches("[2-9]") && !mode.equals("asynchronous"))
               .ifPresent(count -> keys.put("standbys", Integer.valueOf(count)));
@@ -175,9 +186,11 @@ public final class EnvironmentDraft {
     boolean isPatroni = !ofKind(List.of(ServiceKind.PATRONI)).isEmpty();
     Map<String, Object> keys = new LinkedHashMap<>(Map.of("kind", isPatroni ? "patroni" : "other"));
     patroni()
-        .flatMap(PatroniSettings::timing)
-        .ifPresent(written -> {
-          Timing effective = PatroniSettings.adjusted(written);
+        .flatMap(PatroniFile::times)
+        .ifPresent(times -> {
+          Timing written = timing(times);
+          Timing effective =
+              timing(PatroniTimes.adjusted(times.ttl(), times.loopWait(), times.retryTimeout()));
           keys.putAll(ObservedEnvironment.times(effective));
           summary.add(new Line("agent", ObservedSummary.times(effective)));
           if (!effective.equals(written)) {
@@ -188,5 +201,12 @@ public final class EnvironmentDraft {
           }
         });
     text.put("agent", keys);
+  }
+
+  private static Timing timing(PatroniTimes times) {
+    return new Timing(
+        Duration.ofSeconds(times.ttl()),
+        Duration.ofSeconds(times.loopWait()),
+        Duration.ofSeconds(times.retryTimeout()));
   }
 }

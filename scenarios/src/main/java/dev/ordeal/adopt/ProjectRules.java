@@ -1,9 +1,13 @@
 package dev.ordeal.adopt;
 
+import com.google.common.net.HostAndPort;
 import dev.ordeal.environment.compose.ComposePlaces;
+import dev.ordeal.environment.configuration.PatroniFile;
+import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.yaml.Problems;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Rejects a project only if its files leave no doubt that no copy of it can be judged. */
 record ProjectRules(List<ComposeService> services, ComposePlaces places, Problems problems) {
@@ -43,10 +47,19 @@ record ProjectRules(List<ComposeService> services, ComposePlaces places, Problem
     }
   }
 
-  void checkStore(PatroniSettings settings) {
-    List<String> hosts = settings.storeHosts();
+  void checkStore(ComposeService patroni) {
+    List<String> hosts =
+        patroni
+            .patroniFile()
+            .flatMap(PatroniFile::store)
+            .filter(store -> store.kind().isPresent() && patroni.storeOfVariables().isEmpty())
+            .filter(store -> !store.addressKey().equals(Optional.of("srv")))
+            .stream()
+            .flatMap(store -> store.addresses().stream())
+            .map(address -> WrittenAddress.parse(address).map(HostAndPort::getHost).orElse(address))
+            .toList();
     if (!hosts.isEmpty() && hosts.stream().allMatch(this::isOutside)) {
-      String node = settings.node().name();
+      String node = patroni.name();
       problems.add(
           places.of("services", node),
           "the store of `%s` (%s) is not a service of the project, and a copy cannot reach other hosts"

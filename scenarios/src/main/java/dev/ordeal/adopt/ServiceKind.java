@@ -1,5 +1,6 @@
 package dev.ordeal.adopt;
 
+import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.plan.StoreKind;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ enum ServiceKind {
         return Optional.of(kind);
       }
     }
-    if (service.variable("PATRONI_NAME", PatroniSettings.CONFIGURATION).isPresent()) {
+    if (service.variable("PATRONI_NAME", PatroniFile.VARIABLE).isPresent()) {
       return Optional.of(PATRONI);
     }
     if (service.variable("REPMGR_NODE_NAME").isPresent()) {

@@ -1,5 +1,7 @@
 package dev.ordeal.adopt;
 
+import dev.ordeal.environment.configuration.PatroniFile;
+import dev.ordeal.environment.configuration.PatroniStore;
 import dev.ordeal.environment.plan.StoreKind;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +17,17 @@ record StatedStore(StoreKind kind, List<ComposeService> servers) {
    * The kind for which Patroni is configured, or else the first that has services. A project may
    * have a ZooKeeper for Kafka, or a Consul for service discovery.
    */
-  static StatedStore of(
-      List<ComposeService> services,
-      List<ComposeService> nodes,
-      Optional<PatroniSettings> patroni) {
+  static StatedStore of(List<ComposeService> services, List<ComposeService> nodes) {
     List<StoreKind> kinds = List.of(StoreKind.values());
+    Optional<String> configured =
+        nodes.stream()
+            .flatMap(node ->
+                node.patroniFile().flatMap(PatroniFile::store).or(node::storeOfVariables).stream())
+            .findFirst()
+            .flatMap(PatroniStore::kind);
     StoreKind kind =
         Stream.concat(
-                kinds.stream().filter(each -> isConfigured(each, nodes, patroni)),
+                kinds.stream().filter(each -> configured.equals(Optional.of(each.product()))),
                 kinds.stream().filter(each -> !ofKind(services, each).isEmpty()))
             .findFirst()
             .orElse(StoreKind.DEFAULT);
@@ -31,18 +36,6 @@ record StatedStore(StoreKind kind, List<ComposeService> servers) {
         ofKind(services, kind).stream()
             .filter(service -> kind != StoreKind.CONSUL || isConsulServer(service))
             .toList());
-  }
-
-  private static boolean isConfigured(
-      StoreKind kind, List<ComposeService> nodes, Optional<PatroniSettings> patroni) {
-    String variable = "(?i)PATRONI_" + kind.product() + "3?_.*";
-    return nodes.stream()
-            .flatMap(node -> node.json().path("environment").propertyNames().stream())
-            .anyMatch(name -> name.matches(variable))
-        || patroni.stream()
-            .flatMap(settings ->
-                Stream.of(kind.product(), kind.product() + "3").map(settings.root()::at))
-            .anyMatch(Optional::isPresent);
   }
 
   private static List<ComposeService> ofKind(List<ComposeService> services, StoreKind kind) {

@@ -57,10 +57,10 @@ class CompositionTest {
           "StorePortKeys",
           // The names of sections in the user's patroni.yml.
           "PatroniKeys",
+          "PatroniStore",
           "DerivedEnvironment",
           // `adopt` recognizes the kind of store in the user's Compose file.
           "ServiceKind",
-          "PatroniSettings",
           // A survey recognizes it in the running copy.
           "ServiceObserver",
           "DiscoveredStore",

@@ -4,10 +4,13 @@ import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.ForeignParameters;
 import dev.ordeal.environment.configuration.HaproxyRoute;
 import dev.ordeal.environment.configuration.ImportedFiles;
+import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniKeys;
+import dev.ordeal.environment.configuration.PatroniStore;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.world.AtomicFile;
+import dev.ordeal.yaml.JsonWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,10 +66,9 @@ final class DerivedEnvironment {
     store();
     version();
     for (int i = 0; i < nodes.size(); i++) {
-      if (nodes.get(i).json("tags") instanceof ObjectNode tags
-          && !tags.retain(PatroniKeys.DECIDING_TAGS)
-              .removeIf(tag -> tag.asString("false").equals("false"))
-              .isEmpty()) {
+      String all = nodes.get(i).patroni().map(PatroniFile::tags).map(JsonWriter::of).orElse("{}");
+      var tags = (ObjectNode) JsonMapper.shared().readTree(all);
+      if (!tags.retain(PatroniKeys.DECIDING_TAGS).isEmpty()) {
         keys.withObject("/agent/tags").set("node" + (i + 1), tags);
         assumptions.add("node%d has the tags of %s".formatted(i + 1, nodes.get(i).path()));
       }
@@ -123,20 +125,14 @@ final class DerivedEnvironment {
   }
 
   private void store() {
-    Optional<String> section =
-        Stream.of("etcd3", "etcd", "zookeeper", "consul")
-            .filter(name -> local(name).isObject())
-            .findFirst();
-    String kind = section.orElse("etcd").replace("3", "");
-    JsonNode hosts = local(section.orElse("etcd") + ".hosts");
-    int listed =
-        local(section.orElse("etcd") + ".use_proxies").asBoolean(false)
-            ? 0
-            : hosts.isString() ? hosts.asString().split(",", -1).length : hosts.size();
-    if (listed == 1 && kind.equals("etcd")) {
-      // Patroni discovers the other members through that one.
-      listed = 0;
-    }
+    Optional<PatroniStore> section =
+        nodes.stream()
+            .findFirst()
+            .flatMap(UserFile::patroni)
+            .flatMap(PatroniFile::store)
+            .filter(store -> store.kind().isPresent());
+    String kind = section.flatMap(PatroniStore::kind).orElse(StoreKind.DEFAULT.product());
+    int listed = section.map(PatroniStore::listedMembers).orElse(0);
     // An even number of members tolerates no more failures than one member fewer.
     int members = listed == 0 ? 3 : Math.min(MOST_STORE_MEMBERS, (listed - 1) | 1);
     putTimers(

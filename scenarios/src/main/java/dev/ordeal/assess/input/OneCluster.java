@@ -1,7 +1,10 @@
 package dev.ordeal.assess.input;
 
+import com.google.common.net.HostAndPort;
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.HaproxyServer;
+import dev.ordeal.environment.configuration.PatroniFile;
+import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.yaml.Problems;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -29,7 +32,7 @@ public final class OneCluster {
         }
       }
     }
-    files.forEach(file -> checkFailsOver(file, problems));
+    files.forEach(file -> file.patroni().ifPresent(each -> checkFailsOver(file, each, problems)));
     if (files.size() == 1 && files.getFirst().kind() == Kind.HAPROXY) {
       problems.add(
           files.getFirst().position(""),
@@ -76,7 +79,8 @@ public final class OneCluster {
   private static void checkServers(UserFile patroni, UserFile haproxy, Problems problems) {
     List<String> own =
         Stream.of("postgresql.connect_address", "restapi.connect_address")
-            .map(key -> patroni.json(key).asString("").replaceFirst(":.*", ""))
+            .map(key -> WrittenAddress.parse(patroni.json(key).asString("")))
+            .map(address -> address.map(HostAndPort::getHost).orElse(""))
             .toList();
     List<String> servers =
         haproxy.writes().stream()
@@ -94,16 +98,15 @@ public final class OneCluster {
     }
   }
 
-  private static void checkFailsOver(UserFile file, Problems problems) {
-    String prefix = file.kind() == Kind.PATRONI ? "bootstrap.dcs." : "";
-    if (problems.isEmpty() && file.json(prefix + "pause").asBoolean(false)) {
+  private static void checkFailsOver(UserFile file, PatroniFile patroni, Problems problems) {
+    if (problems.isEmpty() && patroni.isOn("pause")) {
       problems.add(
-          file.position(prefix + "pause"),
+          file.position(patroni.pathOf("pause")),
           "the cluster is paused, so it does not fail over at all",
           "run `patronictl resume`, or remove this line");
-    } else if (problems.isEmpty() && !file.json(prefix + "standby_cluster").isEmpty()) {
+    } else if (problems.isEmpty() && !file.json(patroni.pathOf("standby_cluster")).isEmpty()) {
       problems.add(
-          file.position(prefix + "standby_cluster"),
+          file.position(patroni.pathOf("standby_cluster")),
           "a standby cluster accepts no writes",
           "remove this key to assess it as after its promotion");
     }

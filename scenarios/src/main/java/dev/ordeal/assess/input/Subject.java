@@ -7,6 +7,7 @@ import dev.ordeal.environment.compose.ComposeFiles;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.configuration.HaproxyCheck;
 import dev.ordeal.environment.configuration.ImportedFiles;
+import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.DynamicConfiguration;
@@ -121,23 +122,22 @@ public record Subject(
 
   /** The value of a dynamic setting, in lower case; empty if it is absent or unknown. */
   public Optional<String> dynamic(String path) {
-    Stream<JsonNode> values =
+    Stream<String> values =
         plan.offers(Capability.MANAGED_SETTINGS)
             ? Stream.of(
-                JsonMapper.shared()
-                    .<JsonNode>valueToTree(DynamicConfiguration.of(plan, Map.of()))
-                    .at("/" + path.replace('.', '/')))
+                    JsonMapper.shared()
+                        .<JsonNode>valueToTree(DynamicConfiguration.of(plan, Map.of()))
+                        .at("/" + path.replace('.', '/')))
+                .filter(JsonNode::isValueNode)
+                .map(value -> value.asString(""))
             : UserFile.ofKind(files, Kind.PATRONI).stream()
-                .flatMap(file -> Stream.of(file.json(path), file.json("bootstrap.dcs." + path)));
-    return values
-        .filter(JsonNode::isValueNode)
-        .findFirst()
-        .map(value -> value.asString("").toLowerCase(Locale.ROOT));
+                .flatMap(file -> file.patroni().flatMap(each -> each.setting(path)).stream());
+    return values.findFirst().map(value -> value.toLowerCase(Locale.ROOT));
   }
 
   /** Whether a dynamic setting is known to be on. */
   public boolean isOn(String path) {
-    return dynamic(path).filter(List.of("true", "on", "yes", "1")::contains).isPresent();
+    return dynamic(path).filter(PatroniModes::isTrue).isPresent();
   }
 
   /** Whether Patroni refuses to lead without a watchdog device. */

@@ -3,7 +3,7 @@ package dev.ordeal.assess.input;
 import dev.ordeal.environment.configuration.HaproxyFile;
 import dev.ordeal.environment.configuration.HaproxyFile.Section;
 import dev.ordeal.environment.configuration.HaproxyRoles;
-import dev.ordeal.environment.configuration.PatroniKeys;
+import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniYaml;
 import dev.ordeal.yaml.JsonWriter;
 import dev.ordeal.yaml.LocatedNode;
@@ -68,11 +68,9 @@ public record UserFile(Path path, String text, Kind kind) {
             "use the rendered file from one of your servers");
       }
     }
-    if (hasAny(root, PatroniKeys.LOCAL)) {
-      return Optional.of(Kind.PATRONI);
-    }
-    if (hasAny(root, PatroniKeys.TRANSLATED) || hasAny(root, PatroniKeys.PASSED_ON)) {
-      return Optional.of(Kind.DYNAMIC);
+    Optional<PatroniFile> patroni = root.flatMap(PatroniFile::of);
+    if (patroni.isPresent()) {
+      return Optional.of(patroni.get().isLocal() ? Kind.PATRONI : Kind.DYNAMIC);
     }
     if (HAPROXY_SECTION.matcher(text).find()) {
       return Optional.of(Kind.HAPROXY);
@@ -103,6 +101,13 @@ public record UserFile(Path path, String text, Kind kind) {
   Optional<LocatedNode> at(String keys) {
     return PatroniYaml.read(path.toString(), text, new Problems())
         .flatMap(root -> keys.isEmpty() ? Optional.of(root) : root.at(keys));
+  }
+
+  /** Empty for the files of other programs. */
+  Optional<PatroniFile> patroni() {
+    return kind == Kind.PATRONI || kind == Kind.DYNAMIC
+        ? at("").flatMap(PatroniFile::of)
+        : Optional.empty();
   }
 
   /** A missing node if there is none. */

@@ -1,6 +1,7 @@
 package dev.ordeal.live.discovery;
 
 import dev.ordeal.environment.SynchronousCommit;
+import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.environment.configuration.PatroniTimes;
 import dev.ordeal.environment.observed.ObservedProject.Agent;
 import dev.ordeal.environment.observed.ObservedProject.Timing;
@@ -12,7 +13,6 @@ import dev.ordeal.live.probes.ReferenceAgent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,11 +54,6 @@ final class AgentSettings {
     return List.copyOf(notes);
   }
 
-  /** As Patroni reads a boolean. */
-  static boolean isOn(String value) {
-    return List.of("on", "true", "yes", "1").contains(value.toLowerCase(Locale.ROOT));
-  }
-
   private Agent findAgent() {
     List<SeenService> unmanaged =
         cluster.nodes().stream().filter(node -> !node.isManaged()).toList();
@@ -68,7 +63,7 @@ final class AgentSettings {
     } else if (!unmanaged.isEmpty()) {
       notes.add("no agent runs in " + Cluster.names(unmanaged) + ", unlike in the other nodes");
     }
-    if (isOn(dynamic.path("pause").asString(""))) {
+    if (PatroniModes.isTrue(dynamic.path("pause").asString(""))) {
       notes.add("Patroni is paused, and performs no failover");
     }
     Optional<String> program =
@@ -160,9 +155,9 @@ final class AgentSettings {
     if (mode.equalsIgnoreCase("quorum")) {
       return Optional.of(replication(Mode.QUORUM, count));
     }
-    boolean strict = isOn(dynamic.path("synchronous_mode_strict").asString(""));
+    boolean strict = PatroniModes.isTrue(dynamic.path("synchronous_mode_strict").asString(""));
     return Optional.of(replication(strict ? Mode.STRICT : Mode.SYNCHRONOUS, count))
-        .filter(_ -> isOn(mode));
+        .filter(_ -> PatroniModes.isTrue(mode));
   }
 
   private Replication ofServer(String standbyNames) {

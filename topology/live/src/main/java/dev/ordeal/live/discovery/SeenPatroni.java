@@ -1,5 +1,6 @@
 package dev.ordeal.live.discovery;
 
+import dev.ordeal.environment.configuration.PatroniModes;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -46,6 +47,6 @@ record SeenPatroni(
 
   /** Whether it is meant to get its WAL from an archive only. */
   boolean doesNotStream() {
-    return AgentSettings.isOn(tags.getOrDefault("nostream", ""));
+    return PatroniModes.isTrue(tags.getOrDefault("nostream", ""));
   }
 }

@@ -1,38 +1,25 @@
 package dev.ordeal.live.inspection;
 
+import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniModes;
+import dev.ordeal.environment.configuration.PatroniStore;
 import dev.ordeal.environment.configuration.PatroniYaml;
 import dev.ordeal.live.network.ClientTls;
 import dev.ordeal.live.network.Credentials;
 import dev.ordeal.yaml.LocatedNode;
-import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The local configuration of a running Patroni, assembled as Patroni does it: the file or folder of
- * its argument with the {@code PATRONI_*} variables on top; without one {@code
- * PATRONI_CONFIGURATION} alone; without that the variables alone.
- */
+/** The local configuration of a running Patroni, with the logins and TLS files that it names. */
 public final class RunningPatroni {
-  private static final Pattern VARIABLE = Pattern.compile("PATRONI_([A-Z0-9]+)(?:_(\\w+))?");
-  private static final List<String> ROLES = List.of("superuser", "replication", "rewind");
-
-  /** The keys by which a section says where the store is. */
-  private static final List<String> STORE_ADDRESSES =
-      List.of("hosts", "host", "url", "proxy", "srv", "partner_addrs", "self_addr");
-
   private final RunningService service;
   private final RunningProcess process;
+  private final PatroniFile file;
 
   /** The scalars by their paths; the items of a list are joined by commas. */
   private final SortedMap<String, String> values = new TreeMap<>();
@@ -73,15 +60,8 @@ public final class RunningPatroni {
   private RunningPatroni(RunningService service, RunningProcess process) {
     this.service = service;
     this.process = process;
-    Map<String, String> environment = service.environment(process);
-    List<String> files = files();
-    files.forEach(this::merge);
-    if (files.isEmpty()) {
-      merge(environment.getOrDefault("PATRONI_CONFIGURATION", ""));
-    }
-    if (!files.isEmpty() || values.isEmpty()) {
-      environment.forEach(this::mergeVariable);
-    }
+    file = PatroniFile.ofProcess(files(), service.environment(process));
+    file.root().entries().forEach(entry -> collect(entry.key().text(), entry.value()));
   }
 
   /** The texts of the files that the argument names. */
@@ -98,69 +78,20 @@ public final class RunningPatroni {
                 .filter(name -> name.endsWith(".yml") || name.endsWith(".yaml"))
                 .map(name -> path + "/" + name))
         .orElseGet(() -> Stream.of(path))
-        .flatMap(file -> service.file(process, file).stream())
+        .flatMap(name -> service.file(process, name).stream())
         .toList();
   }
 
-  private void merge(String yaml) {
-    // Problems would quote the text, and Patroni has accepted it.
-    if (PatroniYaml.read("", yaml, new Problems()).orElse(null)
-        instanceof LocatedNode.Mapping root) {
-      root.entries().forEach(entry -> merge(entry.key().text(), entry.value()));
-    }
-  }
-
-  private void merge(String path, LocatedNode node) {
-    values.remove(path);
+  private void collect(String path, LocatedNode node) {
     if (node instanceof LocatedNode.Mapping mapping) {
-      mapping.entries().forEach(entry -> merge(path + "." + entry.key().text(), entry.value()));
-      return;
+      mapping.entries().forEach(entry -> collect(path + "." + entry.key().text(), entry.value()));
+    } else if (!PatroniYaml.isNull(node)) {
+      values.put(path, PatroniYaml.joined(node));
     }
-    below(path).clear();
-    if (!PatroniYaml.isNull(node)) {
-      values.put(path, joined(node));
-    }
-  }
-
-  private static String joined(LocatedNode node) {
-    return switch (node) {
-      case LocatedNode.Scalar scalar -> scalar.text();
-      case LocatedNode.Sequence list ->
-          list.items().stream().map(RunningPatroni::joined).collect(Collectors.joining(","));
-      case LocatedNode.Mapping _ -> "";
-    };
   }
 
   private SortedMap<String, String> below(String path) {
     return values.subMap(path + ".", path + "/");
-  }
-
-  private void mergeVariable(String name, String value) {
-    Matcher parts = VARIABLE.matcher(name);
-    if (value.isEmpty() || !parts.matches()) {
-      return;
-    }
-    String section = parts.group(1).toLowerCase(Locale.ROOT);
-    if (parts.group(2) == null) {
-      if (List.of("name", "namespace", "scope").contains(section)) {
-        values.put(section, value);
-      }
-      return;
-    }
-    String key = parts.group(2).toLowerCase(Locale.ROOT);
-    if (ROLES.contains(section)) {
-      section = "postgresql.authentication." + section;
-    } else if (List.of("restapi", "ctl").contains(section) && key.matches("username|password")) {
-      section += ".authentication";
-    } else if (section.equals("tags")) {
-      return;
-    }
-    if (key.equals("auth_data")) {
-      String mapping = value.strip().startsWith("{") ? value : "{" + value + "}";
-      merge(section + ": { auth_data: " + mapping + " }");
-    } else {
-      values.put(section + "." + key, value);
-    }
   }
 
   public RunningProcess process() {
@@ -194,27 +125,20 @@ public final class RunningPatroni {
 
   /** The path after the last of ZooKeeper's hosts, below which the client puts all nodes. */
   private String chroot() {
-    return storeSection()
-        .filter("zookeeper"::equals)
-        .map(section -> hosts(section).getLast().replaceFirst("^[^/]*", ""))
+    return store()
+        .filter(store -> store.section().equals("zookeeper"))
+        .map(store -> store.hosts().getLast().replaceFirst("^[^/]*", ""))
         .orElse("");
   }
 
+  /** Empty unless it has an address. */
   public Optional<Store> store() {
-    return storeSection().map(this::store);
+    return file.store().map(this::store).filter(store -> !store.hosts().isEmpty());
   }
 
-  /** Of several sections Patroni takes the first in alphabetical order. */
-  private Optional<String> storeSection() {
-    return values.keySet().stream()
-        .map(path -> path.replaceFirst("\\..*", ""))
-        .filter(section -> !List.of("postgresql", "restapi", "tags").contains(section))
-        .filter(section -> !hosts(section).isEmpty())
-        .findFirst();
-  }
-
-  private Store store(String section) {
-    List<String> hosts = hosts(section);
+  private Store store(PatroniStore store) {
+    String section = store.section();
+    List<String> hosts = section.equals("consul") ? consulHost() : store.addresses();
     boolean usesTls =
         Stream.of(
                     hosts.stream(),
@@ -254,18 +178,6 @@ public final class RunningPatroni {
         text("consul.host").or(() -> variable("CONSUL_HTTP_ADDR")).orElse("127.0.0.1:8500");
     return List.of(
         text("consul.port").map(port -> host.replaceFirst(":\\d+$", "") + ":" + port).orElse(host));
-  }
-
-  private List<String> hosts(String section) {
-    if (section.equals("consul")) {
-      return consulHost();
-    }
-    return STORE_ADDRESSES.stream()
-        .flatMap(key -> text(section + "." + key).stream())
-        .limit(1)
-        .flatMap(list -> Stream.of(list.split("[\\s,'\"\\[\\]]+")))
-        .filter(host -> !host.isEmpty() && !host.equals("-"))
-        .toList();
   }
 
   /** The login for requests that change something; empty if they need none. */

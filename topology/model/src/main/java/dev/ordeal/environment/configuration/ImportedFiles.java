@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -47,10 +46,9 @@ public final class ImportedFiles {
    * these files.
    *
    * @param environment the root of an environment file
-   * @param storeKinds the values of {@code store.kind}, the default first
    * @param problems receives notes on what was imported, too
    */
-  public static Merged merged(LocatedNode environment, List<String> storeKinds, Problems problems) {
+  public static Merged merged(LocatedNode environment, Problems problems) {
     if (!(environment instanceof LocatedNode.Mapping written)) {
       return new Merged(environment, Optional.empty());
     }
@@ -58,15 +56,15 @@ public final class ImportedFiles {
         path(written, PROXY).isPresent()
             ? Optional.empty()
             : written.at(PROXY + "." + KEPT).flatMap(kept -> ImportedProxy.read(kept, problems));
-    LocatedNode.Mapping merged = without(written, PROXY, KEPT);
+    LocatedNode.Mapping merged = Mappings.without(written, PROXY, KEPT::equals);
     for (String group : GROUPS) {
       Optional<LocatedNode> path = path(written, group);
       if (path.isPresent()) {
-        merged = without(merged, group, KEY);
+        merged = Mappings.without(merged, group, KEY::equals);
         Optional<ImportedSettings> imported = imported(written, group, path.get(), problems);
         if (imported.isPresent()) {
-          imported.get().notes(new WrittenEnvironment(written), storeKinds).forEach(problems::note);
-          merged = merged(merged, settings(imported.get(), written));
+          imported.get().notes(new WrittenEnvironment(written)).forEach(problems::note);
+          merged = Mappings.merged(merged, settings(imported.get(), written));
           proxy = group.equals(PROXY) ? imported.get().proxy() : proxy;
         }
       }
@@ -89,7 +87,7 @@ public final class ImportedFiles {
         || GROUPS.stream().allMatch(group -> path(written, group).isEmpty())) {
       return text;
     }
-    Merged merged = merged(written, List.of(), problems);
+    Merged merged = merged(written, problems);
     return problems.isEmpty() && merged.root() instanceof LocatedNode.Mapping mapping
         ? origins(file, written)
             + mapping.entries().stream()
@@ -148,7 +146,7 @@ public final class ImportedFiles {
             TextFile.read(file, problems)
                 .flatMap(text ->
                     group.equals(AGENT)
-                        ? PatroniReader.read(file.toString(), text, written, problems)
+                        ? PatroniImport.read(file.toString(), text, written, problems)
                         : HaproxyReader.read(
                             file.toString(), text, sha256(file), written, problems)));
   }
@@ -173,42 +171,7 @@ public final class ImportedFiles {
       ImportedSettings imported, LocatedNode.Mapping environment) {
     LocatedNode.Mapping settings = imported.settings();
     return environment.at("replication.mode").isPresent()
-        ? without(settings, "replication", "standbys")
+        ? Mappings.without(settings, "replication", "standbys"::equals)
         : settings;
-  }
-
-  private static LocatedNode.Mapping without(LocatedNode.Mapping root, String group, String key) {
-    return new LocatedNode.Mapping(
-        root.position(),
-        root.entries().stream()
-            .map(entry ->
-                entry.key().text().equals(group)
-                        && entry.value() instanceof LocatedNode.Mapping values
-                    ? new LocatedNode.Entry(
-                        entry.key(),
-                        new LocatedNode.Mapping(
-                            values.position(),
-                            values.entries().stream()
-                                .filter(each -> !each.key().text().equals(key))
-                                .toList()))
-                    : entry)
-            .toList());
-  }
-
-  /** The keys of both; those of {@code over} win. */
-  private static LocatedNode.Mapping merged(LocatedNode.Mapping over, LocatedNode.Mapping under) {
-    List<LocatedNode.Entry> entries = new ArrayList<>();
-    for (LocatedNode.Entry entry : over.entries()) {
-      Optional<LocatedNode> other = under.entry(entry.key().text()).map(LocatedNode.Entry::value);
-      entries.add(
-          entry.value() instanceof LocatedNode.Mapping values
-                  && other.orElse(null) instanceof LocatedNode.Mapping more
-              ? new LocatedNode.Entry(entry.key(), merged(values, more))
-              : entry);
-    }
-    under.entries().stream()
-        .filter(entry -> over.entry(entry.key().text()).isEmpty())
-        .forEach(entries::add);
-    return new LocatedNode.Mapping(over.position(), entries);
   }
 }

@@ -22,7 +22,7 @@ final class ImportedSettings {
   private final SequencedMap<String, String> taken = new LinkedHashMap<>();
   private final SequencedMap<String, SequencedSet<String>> others = new LinkedHashMap<>();
   private Optional<ImportedProxy> proxy = Optional.empty();
-  private final SequencedSet<String> stores = new LinkedHashSet<>();
+  private final List<String> warnings = new ArrayList<>();
 
   /**
    * @param start where the configuration file begins
@@ -64,10 +64,9 @@ final class ImportedSettings {
     add("replaced by Ordeal's own", names);
   }
 
-  /** Notes the section for a store, which does not choose the environment's. */
-  void replaceStore(String section) {
-    stores.add(section);
-    replace(List.of(section));
+  /** Adds a line that comes before the others. */
+  void note(String warning) {
+    warnings.add(start.file() + ": " + warning);
   }
 
   /** Notes names without a counterpart in Ordeal's environments. */
@@ -114,19 +113,9 @@ final class ImportedSettings {
    * One line for what was imported, and one for each other heading.
    *
    * @param environment the environment file, whose own keys win
-   * @param storeKinds the values of {@code store.kind}, the default first
    */
-  List<String> notes(WrittenEnvironment environment, List<String> storeKinds) {
-    List<String> lines = new ArrayList<>();
-    String kind = environment.text("store.kind").or(storeKinds.stream()::findFirst).orElse("");
-    if (stores.stream().noneMatch(section -> section.startsWith(kind))) {
-      storeKinds.stream()
-          .filter(other -> stores.stream().anyMatch(section -> section.startsWith(other)))
-          .forEach(other ->
-              lines.add(
-                  "%s: it is written for %s, but the environment file has %s; set `store: { kind: %s }` there"
-                      .formatted(start.file(), other, kind, other)));
-    }
+  List<String> notes(WrittenEnvironment environment) {
+    List<String> lines = new ArrayList<>(warnings);
     add(
         lines,
         "imported",

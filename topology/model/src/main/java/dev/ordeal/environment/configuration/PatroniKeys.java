@@ -4,9 +4,8 @@ import java.util.Set;
 
 /** The keys of Patroni's configuration, by how they are imported. */
 public final class PatroniKeys {
-  /** Keys that only a local file has. */
-  public static final Set<String> LOCAL =
-      Set.of("scope", "name", "namespace", "restapi", "bootstrap", "etcd", "etcd3", "consul");
+  /** Keys that only a local file has, besides {@link #STORES}. */
+  static final Set<String> LOCAL = Set.of("scope", "name", "namespace", "restapi", "bootstrap");
 
   static final Set<String> STORES =
       Set.of("etcd", "etcd3", "consul", "zookeeper", "exhibitor", "kubernetes", "raft");

@@ -1,6 +1,5 @@
 package dev.ordeal.environment.configuration;
 
-import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
@@ -12,17 +11,17 @@ import java.util.Optional;
 final class PatroniNumbers {
   private static final long USUAL_LAG = 1048576;
 
-  private final LocatedNode.Mapping dynamic;
+  private final PatroniFile file;
   private final WrittenEnvironment environment;
   private final ImportedSettings result;
   private final Problems problems;
 
   PatroniNumbers(
-      LocatedNode.Mapping dynamic,
+      PatroniFile file,
       WrittenEnvironment environment,
       ImportedSettings result,
       Problems problems) {
-    this.dynamic = dynamic;
+    this.file = file;
     this.environment = environment;
     this.result = result;
     this.problems = problems;
@@ -30,9 +29,10 @@ final class PatroniNumbers {
 
   /** The reference agent has lower minimums, so its times are not adjusted. */
   void takeTimes() {
-    long ttl = seconds("agent.ttl", "ttl", 30);
-    long loopWait = seconds("agent.loop-wait", "loop_wait", 10);
-    long retryTimeout = seconds("agent.retry-timeout", "retry_timeout", 10);
+    long ttl = seconds("agent.ttl", "ttl", PatroniTimes.USUAL.ttl());
+    long loopWait = seconds("agent.loop-wait", "loop_wait", PatroniTimes.USUAL.loopWait());
+    long retryTimeout =
+        seconds("agent.retry-timeout", "retry_timeout", PatroniTimes.USUAL.retryTimeout());
     boolean runsPatroni =
         !environment.text("agent.kind").equals(Optional.of("reference"))
             || !environment.keysOf("agent.except").isEmpty();
@@ -66,8 +66,7 @@ final class PatroniNumbers {
     if (environment.sets(path)) {
       return;
     }
-    Optional<String> withUnit =
-        PatroniYaml.text(dynamic, key).filter(text -> text.matches("\\d+ ?[A-Za-z]+"));
+    Optional<String> withUnit = file.setting(key).filter(text -> text.matches("\\d+ ?[A-Za-z]+"));
     withUnit.ifPresent(text ->
         result.add(
             "adjusted as Patroni does",
@@ -78,21 +77,18 @@ final class PatroniNumbers {
 
   /** The number under {@code key}, without its fraction; {@code usual} if there is none. */
   long number(String key, long usual) {
-    Optional<LocatedNode> value = dynamic.at(key).filter(node -> !PatroniYaml.isNull(node));
-    if (value.orElse(null) instanceof LocatedNode.Scalar scalar
-        && scalar.text().matches("\\d{1,15}(\\.\\d+)?")) {
-      return Long.parseLong(scalar.text().replaceFirst("\\..*", ""));
+    Optional<Long> number = file.number(key, usual);
+    if (number.isEmpty()) {
+      problems.add(
+          position(key),
+          "expected a whole number for `" + key + "`",
+          "use a value such as " + usual);
     }
-    value.ifPresent(node ->
-        problems.add(
-            node.position(),
-            "expected a whole number for `" + key + "`",
-            "use a value such as " + usual));
-    return usual;
+    return number.orElse(usual);
   }
 
   /** The position of the value, or of the mapping that lacks it. */
   Position position(String key) {
-    return dynamic.at(key).orElse(dynamic).position();
+    return file.dynamic().at(key).orElse(file.dynamic()).position();
   }
 }

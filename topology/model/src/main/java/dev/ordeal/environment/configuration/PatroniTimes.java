@@ -2,6 +2,9 @@ package dev.ordeal.environment.configuration;
 
 /** Patroni's {@code ttl}, {@code loop_wait} and {@code retry_timeout}, in seconds. */
 public record PatroniTimes(long ttl, long loopWait, long retryTimeout) {
+  /** Patroni's defaults. */
+  public static final PatroniTimes USUAL = new PatroniTimes(30, 10, 10);
+
   private static final long LEAST_TTL = 20;
   private static final long LEAST_LOOP_WAIT = 1;
   private static final long LEAST_RETRY_TIMEOUT = 3;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Reads YAML as Patroni does, by the rules of YAML 1.1: {@code on} and {@code no} are booleans,
@@ -50,6 +51,16 @@ public final class PatroniYaml {
     return root.at(path).orElse(null) instanceof LocatedNode.Scalar scalar && !isNull(scalar)
         ? Optional.of(scalar.text())
         : Optional.empty();
+  }
+
+  /** The text of a scalar, or the items of a list with commas in between; empty for the rest. */
+  public static String joined(LocatedNode node) {
+    return switch (node) {
+      case LocatedNode.Scalar scalar -> isNull(scalar) ? "" : scalar.text();
+      case LocatedNode.Sequence list ->
+          list.items().stream().map(PatroniYaml::joined).collect(Collectors.joining(","));
+      case LocatedNode.Mapping _ -> "";
+    };
   }
 
   /** Whether Python takes {@code node} for true: all but false, null, zero and what is empty. */

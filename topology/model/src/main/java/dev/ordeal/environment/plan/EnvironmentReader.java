@@ -23,7 +23,6 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** Reads environment files, and the changes that a scenario makes to an environment. */
 public final class EnvironmentReader {
@@ -92,9 +91,7 @@ public final class EnvironmentReader {
               + String.join(", ", FILE.fields().stream().map(Field::name).toList()));
     }
     Optional<EnvironmentPlan> plan =
-        root.map(node ->
-                ImportedFiles.merged(
-                    node, Stream.of(StoreKind.values()).map(StoreKind::product).toList(), problems))
+        root.map(node -> ImportedFiles.merged(node, problems))
             .flatMap(merged ->
                 FILE.readPartly(merged.root(), problems)
                     .map(values ->

@@ -2,6 +2,7 @@ package dev.ordeal.environment.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.plan.StoreKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,13 +75,21 @@ class ImportedFilesTest {
   }
 
   @Test
-  void a_file_for_another_store_is_pointed_out(@TempDir Path folder) throws IOException {
+  void the_store_is_that_of_the_file_unless_the_environment_names_one(@TempDir Path folder)
+      throws IOException {
     Files.writeString(
         folder.resolve("patroni.yml"),
         "scope: shop\nconsul: { host: localhost }\nbootstrap: { dcs: { ttl: 30 } }\n");
     String environment = "agent: { configuration-file: patroni.yml }\n";
 
-    assertThat(ConfiguredPlan.of(folder, environment).notes())
+    assertThat(ConfiguredPlan.of(folder, environment).plan().store().kind())
+        .isEqualTo(StoreKind.CONSUL);
+    assertThat(ImportedFiles.expanded(folder.resolve("mine.yaml"), environment))
+        .contains("store: {\"kind\": \"consul\"}");
+    assertThat(
+            ConfiguredPlan.of(folder, environment + "store: { kind: etcd }").plan().store().kind())
+        .isEqualTo(StoreKind.ETCD);
+    assertThat(ConfiguredPlan.of(folder, environment + "store: { kind: etcd }").notes())
         .anyMatch(note ->
             note.endsWith(
                 "it is written for consul, but the environment file has etcd; set `store: { kind:"

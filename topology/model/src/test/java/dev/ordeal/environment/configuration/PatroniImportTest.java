@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PatroniReaderTest {
+class PatroniImportTest {
   private static final String FILE = "agent: { configuration-file: patroni.yml }\n";
 
   @TempDir Path folder;

@@ -4,34 +4,33 @@ import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
 /**
  * Imports from a {@code patroni.yml}, or from the output of {@code patronictl show-config}, the
  * settings that affect a failover. Keys that are absent have Patroni's own defaults, not Ordeal's.
  */
-final class PatroniReader {
+final class PatroniImport {
   private static final String USUAL_MAX_CONNECTIONS = "100";
   private static final String DATABASE = "ordeal";
 
+  private final PatroniFile file;
   private final LocatedNode.Mapping root;
   private final LocatedNode.Mapping dynamic;
   private final WrittenEnvironment environment;
   private final ImportedSettings result;
   private final PatroniNumbers numbers;
 
-  private PatroniReader(
-      LocatedNode.Mapping root, WrittenEnvironment environment, Problems problems) {
-    this.root = root;
-    this.dynamic = dynamic(root);
+  private PatroniImport(PatroniFile file, WrittenEnvironment environment, Problems problems) {
+    this.file = file;
+    this.root = file.root();
+    this.dynamic = file.dynamic();
     this.environment = environment;
     this.result = new ImportedSettings(root.position());
-    this.numbers = new PatroniNumbers(dynamic, environment, result, problems);
+    this.numbers = new PatroniNumbers(file, environment, result, problems);
   }
 
   /**
@@ -48,36 +47,15 @@ final class PatroniReader {
     if (read.isEmpty() || problems.size() > before) {
       return Optional.empty();
     }
-    if (!(read.get() instanceof LocatedNode.Mapping root) || !isPatroni(root)) {
+    Optional<PatroniFile> patroni = PatroniFile.of(read.get());
+    if (patroni.isEmpty()) {
       return problems.none(
           read.get().position(),
           "this is not a Patroni configuration",
           "specify patroni.yml, or the output of `patronictl show-config`");
     }
-    return Optional.of(new PatroniReader(root, environment, problems).read())
+    return Optional.of(new PatroniImport(patroni.get(), environment, problems).read())
         .filter(_ -> problems.size() == before);
-  }
-
-  private static boolean isPatroni(LocatedNode.Mapping root) {
-    return root.entries().stream()
-        .map(entry -> entry.key().text())
-        .anyMatch(key -> PatroniKeys.LOCAL.contains(key) || PatroniKeys.TRANSLATED.contains(key));
-  }
-
-  private static boolean isLocal(LocatedNode.Mapping root) {
-    return root.entries().stream()
-        .anyMatch(entry -> PatroniKeys.LOCAL.contains(entry.key().text()));
-  }
-
-  private static LocatedNode.Mapping dynamic(LocatedNode.Mapping root) {
-    return isLocal(root) ? mapping(mapping(root, "bootstrap"), "dcs") : root;
-  }
-
-  /** The mapping under {@code key}; an empty one if there is none. */
-  private static LocatedNode.Mapping mapping(LocatedNode.Mapping parent, String key) {
-    return parent.at(key).orElse(null) instanceof LocatedNode.Mapping mapping
-        ? mapping
-        : new LocatedNode.Mapping(parent.position(), List.of());
   }
 
   private ImportedSettings read() {
@@ -97,7 +75,8 @@ final class PatroniReader {
       }
     }
     postgresql();
-    if (isLocal(root)) {
+    if (file.isLocal()) {
+      file.store().ifPresent(this::store);
       localKeys();
     }
     return result;
@@ -116,14 +95,10 @@ final class PatroniReader {
   }
 
   private void synchronousMode() {
-    Optional<LocatedNode.Scalar> mode = scalar(dynamic, "synchronous_mode");
-    String word = mode.map(LocatedNode.Scalar::text).orElse("off").toLowerCase(Locale.ROOT);
-    boolean strict =
-        scalar(dynamic, "synchronous_mode_strict")
-            .filter(value -> PatroniModes.isTrue(value.text()))
-            .isPresent();
-    String replication = PatroniModes.replication(word, strict);
-    Position position = mode.map(LocatedNode.Scalar::position).orElse(dynamic.position());
+    String word = file.setting("synchronous_mode").orElse("off").toLowerCase(Locale.ROOT);
+    boolean strict = file.isOn("synchronous_mode_strict");
+    String replication = file.replication();
+    Position position = numbers.position("synchronous_mode");
     if (replication.equals(PatroniModes.ASYNCHRONOUS)) {
       result.take("replication.mode", position, replication, "synchronous_mode off");
       return;
@@ -149,11 +124,21 @@ final class PatroniReader {
     }
   }
 
-  private static Optional<LocatedNode.Scalar> scalar(LocatedNode.Mapping parent, String key) {
-    return parent
-        .at(key)
-        .filter(LocatedNode.Scalar.class::isInstance)
-        .map(LocatedNode.Scalar.class::cast);
+  /** The default is imported only where it can replace the store of another environment. */
+  private void store(PatroniStore store) {
+    store
+        .kind()
+        .ifPresent(kind -> {
+          Optional<String> own = environment.text("store.kind");
+          if (own.filter(other -> !other.equals(kind)).isPresent()) {
+            result.note(
+                "it is written for %s, but the environment file has %s; set `store: { kind: %s }` there"
+                    .formatted(kind, own.get(), kind));
+          }
+          if (!store.isDefaultKind() || environment.sets("based-on")) {
+            result.take("store.kind", store.settings().position(), kind, "store " + kind);
+          }
+        });
   }
 
   /** Logical slots move to the database that exists, and to a plugin that every image has. */
@@ -193,68 +178,43 @@ final class PatroniReader {
     return new LocatedNode.Mapping(mapping.position(), entries);
   }
 
-  /** The local file wins, where Patroni reads it at all. */
   private void postgresql() {
-    SequencedMap<String, LocatedNode.Entry> keys = new LinkedHashMap<>();
-    SequencedMap<String, LocatedNode.Entry> parameters = new LinkedHashMap<>();
-    LocatedNode.Mapping section = mapping(dynamic, "postgresql");
-    section.entries().forEach(entry -> keys.put(entry.key().text(), entry));
-    mapping(section, "parameters")
-        .entries()
-        .forEach(entry -> parameters.put(entry.key().text(), entry));
-    if (isLocal(root)) {
-      LocatedNode.Mapping local = mapping(root, "postgresql");
-      local.entries().stream()
-          .filter(entry -> !entry.key().text().equals("use_slots"))
-          .forEach(entry -> keys.put(entry.key().text(), entry));
-      mapping(local, "parameters").entries().stream()
-          .filter(entry -> !ForeignParameters.isOnlyDynamic(entry.key().text()))
-          .forEach(entry -> parameters.put(entry.key().text(), entry));
-    }
-    if (!keys.containsKey("use_pg_rewind")) {
+    LocatedNode.Mapping section = file.postgresql();
+    if (section.entry("use_pg_rewind").isEmpty()) {
       result.take(
           "agent.configuration.postgresql.use_pg_rewind",
           new LocatedNode.Scalar(section.position(), "false", false),
           "use_pg_rewind false");
     }
-    keys.forEach((key, entry) -> {
+    for (LocatedNode.Entry entry : section.entries()) {
+      String key = entry.key().text();
       boolean isSwitch = PatroniKeys.SWITCHES.contains(key);
       if (key.equals("parameters") || (!isSwitch && PatroniYaml.isNull(entry.value()))) {
-        return;
+        continue;
       }
       if (isSwitch || key.equals("pg_ctl_timeout")) {
-        LocatedNode.Entry taken = isSwitch ? asBoolean(entry) : entry;
+        LocatedNode.Entry taken = isSwitch ? PatroniFile.asSwitch(entry) : entry;
         result.take("agent.configuration.postgresql." + key, taken.value(), describe(taken));
       } else if (PatroniKeys.REPLACED_OF_POSTGRESQL.contains(key)) {
         result.replace(List.of("postgresql." + key));
       } else {
         result.ignore(List.of("postgresql." + key));
       }
-    });
-    parameters(parameters);
+    }
+    parameters(Mappings.at(section, "parameters"));
   }
 
-  /** Patroni parses {@code use_slots}; for other switches, any value that is not empty is true. */
-  private static LocatedNode.Entry asBoolean(LocatedNode.Entry entry) {
-    boolean isOn =
-        entry.key().text().equals("use_slots")
-            ? entry.value() instanceof LocatedNode.Scalar value && PatroniModes.isTrue(value.text())
-            : PatroniYaml.isTruthy(entry.value());
-    return new LocatedNode.Entry(
-        entry.key(),
-        new LocatedNode.Scalar(entry.value().position(), Boolean.toString(isOn), false));
-  }
-
-  private void parameters(SequencedMap<String, LocatedNode.Entry> parameters) {
+  private void parameters(LocatedNode.Mapping parameters) {
     List<LocatedNode.Entry> taken = new ArrayList<>();
     List<String> foreign = new ArrayList<>();
-    parameters.forEach((name, entry) -> {
+    for (LocatedNode.Entry entry : parameters.entries()) {
+      String name = entry.key().text();
       if (ForeignParameters.contain(name)) {
         foreign.add(name);
       } else if (!PatroniYaml.isNull(entry.value())) {
         taken.add(new LocatedNode.Entry(entry.key(), parameter(entry.value())));
       }
-    });
+    }
     List<String> descriptions = new ArrayList<>();
     if (!taken.isEmpty()) {
       descriptions.add(taken.size() + " PostgreSQL parameter" + (taken.size() == 1 ? "" : "s"));
@@ -296,15 +256,13 @@ final class PatroniReader {
   private void localKeys() {
     for (LocatedNode.Entry entry : root.entries()) {
       String key = entry.key().text();
-      if (PatroniKeys.STORES.contains(key)) {
-        result.replaceStore(key);
-      } else if (PatroniKeys.REPLACED.contains(key)) {
+      if (PatroniKeys.STORES.contains(key) || PatroniKeys.REPLACED.contains(key)) {
         result.replace(List.of(key));
       } else if (key.equals("tags")) {
-        tags(mapping(root, key));
+        tags(file.tags());
       } else if (key.equals("bootstrap")) {
         result.ignore(
-            mapping(root, key).entries().stream()
+            Mappings.at(root, key).entries().stream()
                 .map(each -> each.key().text())
                 .filter(name -> !name.equals("dcs"))
                 .map(name -> "bootstrap." + name)
@@ -317,45 +275,31 @@ final class PatroniReader {
 
   private boolean isWatchdogOff(LocatedNode.Entry entry) {
     return entry.key().text().equals("watchdog")
-        && scalar(mapping(root, "watchdog"), "mode")
-            .filter(mode -> mode.text().matches("(?i)false|off|disabled?"))
+        && PatroniYaml.text(root, "watchdog.mode")
+            .filter(mode -> mode.matches("(?i)false|off|disabled?"))
             .isPresent();
   }
 
   /** Tags apply to the node whose file this is; the environment may have one of its name. */
   private void tags(LocatedNode.Mapping tags) {
-    List<LocatedNode.Entry> set =
-        tags.entries().stream()
-            .filter(entry -> isSet(entry, tags))
-            .map(entry -> entry.key().text().startsWith("no") ? asBoolean(entry) : entry)
-            .toList();
+    List<LocatedNode.Entry> set = tags.entries();
     List<LocatedNode.Entry> deciding =
         set.stream()
             .filter(entry -> PatroniKeys.DECIDING_TAGS.contains(entry.key().text()))
             .toList();
-    Optional<LocatedNode.Scalar> name =
-        scalar(root, "name").filter(node -> environment.nodes().contains(node.text()));
+    Optional<String> name = PatroniYaml.text(root, "name").filter(environment.nodes()::contains);
     if (name.isPresent() && !deciding.isEmpty()) {
       result.take(
-          "agent.tags." + name.get().text(),
+          "agent.tags." + name.get(),
           new LocatedNode.Mapping(tags.position(), deciding),
           deciding.stream()
               .map(entry -> "tags." + describe(entry))
-              .collect(Collectors.joining(", ", "", " of " + name.get().text())));
+              .collect(Collectors.joining(", ", "", " of " + name.get())));
     }
     result.ignore(
         set.stream()
             .filter(entry -> name.isEmpty() || !deciding.contains(entry))
             .map(entry -> "tags." + entry.key().text())
             .toList());
-  }
-
-  /** A priority of 0 excludes a node, unless {@code nofailover} or {@code nosync} is false. */
-  private static boolean isSet(LocatedNode.Entry tag, LocatedNode.Mapping tags) {
-    String name = tag.key().text();
-    return !PatroniYaml.isNull(tag.value())
-        && (PatroniYaml.isTruthy(tag.value())
-            || name.endsWith("_priority")
-            || tags.entry(name.replaceFirst("^no", "") + "_priority").isPresent());
   }
 }

@@ -1,0 +1,166 @@
+package dev.ordeal.environment.configuration;
+
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.LocatedNode.Entry;
+import dev.ordeal.yaml.LocatedNode.Mapping;
+import dev.ordeal.yaml.LocatedNode.Scalar;
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A configuration of Patroni, with the meaning that Patroni gives it. The harness reads every
+ * {@code patroni.yml} through this class; the reference agent has its own reader.
+ *
+ * @param root as {@link PatroniYaml} reads it
+ * @param isLocal true for a {@code patroni.yml}, false for the output of {@code patronictl
+ *     show-config}
+ */
+public record PatroniFile(Mapping root, boolean isLocal) {
+  /** The variable that takes the place of the file. */
+  public static final String VARIABLE = "PATRONI_CONFIGURATION";
+
+  private static final Mapping EMPTY = new Mapping(new Position("", 1, 1), List.of());
+
+  /** Empty if {@code document} has none of Patroni's keys. */
+  public static Optional<PatroniFile> of(LocatedNode document) {
+    if (!(document instanceof Mapping root)) {
+      return Optional.empty();
+    }
+    boolean isLocal = hasAny(root, PatroniKeys.LOCAL) || hasAny(root, PatroniKeys.STORES);
+    return isLocal || hasAny(root, PatroniKeys.TRANSLATED) || hasAny(root, PatroniKeys.PASSED_ON)
+        ? Optional.of(new PatroniFile(root, isLocal))
+        : Optional.empty();
+  }
+
+  private static boolean hasAny(Mapping root, Set<String> keys) {
+    return root.entries().stream().anyMatch(entry -> keys.contains(entry.key().text()));
+  }
+
+  /**
+   * The local configuration of a process: its files with the {@code PATRONI_*} variables on top;
+   * without files {@link #VARIABLE} alone; without that the variables alone.
+   *
+   * @param files the texts of the file, or of the files in the folder, that its argument names
+   */
+  public static PatroniFile ofProcess(List<String> files, Map<String, String> variables) {
+    Mapping root =
+        (files.isEmpty() ? List.of(variables.getOrDefault(VARIABLE, "")) : files)
+            .stream().map(PatroniFile::parse).reduce(EMPTY, Mappings::patched);
+    boolean usesVariables = !files.isEmpty() || root.entries().isEmpty();
+    return new PatroniFile(
+        usesVariables ? PatroniVariables.of(variables).reduce(root, Mappings::patched) : root,
+        true);
+  }
+
+  /** Problems are dropped: they would quote the text, which has passwords. */
+  private static Mapping parse(String text) {
+    return PatroniYaml.read("", text, new Problems()).orElse(null) instanceof Mapping root
+        ? root
+        : EMPTY;
+  }
+
+  /** The keys that lead to a dynamic setting in this file. */
+  public String pathOf(String setting) {
+    return isLocal ? "bootstrap.dcs." + setting : setting;
+  }
+
+  /** The dynamic configuration; for a local file, the one with which a cluster begins. */
+  Mapping dynamic() {
+    return isLocal ? Mappings.at(root, "bootstrap.dcs") : root;
+  }
+
+  /**
+   * The section {@code postgresql} in effect. The local one wins, where Patroni reads it at all.
+   */
+  Mapping postgresql() {
+    Mapping local = Mappings.at(isLocal ? root : EMPTY, "postgresql");
+    return Mappings.patched(
+        Mappings.at(dynamic(), "postgresql"),
+        Mappings.without(
+            Mappings.without(local, "use_slots"::equals),
+            "parameters",
+            ForeignParameters::isOnlyDynamic));
+  }
+
+  /** The value in effect of a dynamic setting, such as {@code postgresql.use_slots}. */
+  public Optional<String> setting(String path) {
+    return path.startsWith("postgresql.")
+        ? PatroniYaml.text(postgresql(), path.substring("postgresql.".length()))
+        : PatroniYaml.text(dynamic(), path);
+  }
+
+  public boolean isOn(String setting) {
+    return setting(setting).filter(PatroniModes::isTrue).isPresent();
+  }
+
+  /** A dynamic setting without its fraction; {@code usual} if absent, empty if not a number. */
+  public Optional<Long> number(String key, long usual) {
+    if (dynamic().at(key).filter(node -> !PatroniYaml.isNull(node)).isEmpty()) {
+      return Optional.of(usual);
+    }
+    return setting(key)
+        .filter(text -> text.matches("\\d{1,15}(\\.\\d+)?"))
+        .map(text -> Long.valueOf(text.replaceFirst("\\..*", "")));
+  }
+
+  /** The times before Patroni adjusts them; empty if one of them is not a number. */
+  public Optional<PatroniTimes> times() {
+    Optional<Long> ttl = number("ttl", PatroniTimes.USUAL.ttl());
+    Optional<Long> loopWait = number("loop_wait", PatroniTimes.USUAL.loopWait());
+    Optional<Long> retryTimeout = number("retry_timeout", PatroniTimes.USUAL.retryTimeout());
+    return ttl.isPresent() && loopWait.isPresent() && retryTimeout.isPresent()
+        ? Optional.of(new PatroniTimes(ttl.get(), loopWait.get(), retryTimeout.get()))
+        : Optional.empty();
+  }
+
+  /** The replication mode in the words of environment files. */
+  public String replication() {
+    return PatroniModes.replication(
+        setting("synchronous_mode").orElse("off"), isOn("synchronous_mode_strict"));
+  }
+
+  /** The store that Patroni uses; empty if no section names one. */
+  public Optional<PatroniStore> store() {
+    return PatroniStore.in(root);
+  }
+
+  /** The tags that have an effect; switches are {@code true} or {@code false}. */
+  public Mapping tags() {
+    Mapping tags = Mappings.at(root, "tags");
+    return new Mapping(
+        tags.position(),
+        tags.entries().stream()
+            .filter(tag -> hasEffect(tag, tags))
+            .map(tag -> tag.key().text().startsWith("no") ? asSwitch(tag) : tag)
+            .toList());
+  }
+
+  /** A priority of 0 excludes a node, unless {@code nofailover} or {@code nosync} is false. */
+  private static boolean hasEffect(Entry tag, Mapping tags) {
+    String name = tag.key().text();
+    return !PatroniYaml.isNull(tag.value())
+        && (PatroniYaml.isTruthy(tag.value())
+            || name.endsWith("_priority")
+            || tags.entry(name.replaceFirst("^no", "") + "_priority").isPresent());
+  }
+
+  /** Patroni parses {@code use_slots}; for other switches, any value that is not empty is true. */
+  static Entry asSwitch(Entry entry) {
+    boolean isOn =
+        entry.key().text().equals("use_slots")
+            ? entry.value() instanceof Scalar value && PatroniModes.isTrue(value.text())
+            : PatroniYaml.isTruthy(entry.value());
+    return new Entry(
+        entry.key(), new Scalar(entry.value().position(), Boolean.toString(isOn), false));
+  }
+
+  /** Without the values, which include passwords. */
+  @Override
+  public String toString() {
+    return root.position().file();
+  }
+}
