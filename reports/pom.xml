@@ -14,6 +14,7 @@
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-world</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>org.jfree</groupId><artifactId>jfreechart</artifactId></dependency>
     <dependency><groupId>org.jfree</groupId><artifactId>org.jfree.svg</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>d3</artifactId></dependency>

@@ -14,6 +14,7 @@
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-live</artifactId></dependency>
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-images</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
+    <dependency><groupId>com.github.seancfoley</groupId><artifactId>ipaddress</artifactId></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId></dependency>
     <dependency><groupId>eu.rekawek.toxiproxy</groupId><artifactId>toxiproxy-java</artifactId></dependency>
 

@@ -5,7 +5,7 @@ compose:
   file: docker-compose.yml
   draft: true
 nodes: [pg1, pg2]
-store: { members: [etcd] }
-route: { through: [proxy] }
-replication: { mode: asynchronous }
-agent: { kind: patroni, ttl: 20s, loop-wait: 5s, retry-timeout: 5s }
+store: {members: [etcd]}
+route: {through: [proxy]}
+replication: {mode: asynchronous}
+agent: {kind: patroni, ttl: 20s, loop-wait: 5s, retry-timeout: 5s}

@@ -5,6 +5,6 @@ compose:
   file: docker-compose.yml
   draft: true
 nodes: [patroni1, patroni2, patroni3]
-store: { members: [etcd1, etcd2, etcd3] }
-route: { through: [haproxy] }
-agent: { kind: patroni }
+store: {members: [etcd1, etcd2, etcd3]}
+route: {through: [haproxy]}
+agent: {kind: patroni}

@@ -4,4 +4,4 @@
 compose:
   file: docker-compose.yml
   draft: true
-route: { through: [haproxy] }
+route: {through: [haproxy]}

@@ -5,7 +5,7 @@ compose:
   file: docker-compose.yml
   draft: true
 nodes: [node1, node2]
-store: { members: [etcd] }
-route: { through: [haproxy] }
-replication: { mode: asynchronous }
-agent: { kind: patroni, ttl: 20s, loop-wait: 5s, retry-timeout: 5s }
+store: {members: [etcd]}
+route: {through: [haproxy]}
+replication: {mode: asynchronous}
+agent: {kind: patroni, ttl: 20s, loop-wait: 5s, retry-timeout: 5s}

@@ -1,40 +1,48 @@
 package dev.ordeal.certificate;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.bouncycastle.util.encoders.DecoderException;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemReader;
+import org.bouncycastle.util.io.pem.PemWriter;
 
 /** The text form of keys that openssl and most libraries read. */
 enum Pem {
   PRIVATE_KEY("PRIVATE KEY"),
   PUBLIC_KEY("PUBLIC KEY");
 
-  private static final Base64.Encoder LINES =
-      Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
-
   private final String label;
-  private final Pattern block;
 
   Pem(String label) {
     this.label = label;
-    block = Pattern.compile("-----BEGIN " + label + "-----([A-Za-z0-9+/=\\s]+)-----END " + label);
   }
 
   String text(byte[] key) {
-    return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-        .formatted(label, LINES.encodeToString(key), label);
+    var text = new StringWriter();
+    try (var writer = new PemWriter(text)) {
+      writer.writeObject(new PemObject(label, key));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return text.toString();
   }
 
   /** The first key of this kind in {@code text}. */
   Optional<byte[]> find(String text) {
-    Matcher found = block.matcher(text);
-    try {
-      return found.find()
-          ? Optional.of(Base64.getMimeDecoder().decode(found.group(1)))
-          : Optional.empty();
-    } catch (IllegalArgumentException noBase64) {
+    // The reader needs each boundary on its own line, without indentation or a byte order mark.
+    String lines = text.replaceAll("-----(BEGIN|END) [^-]+-----", "\n$0\n");
+    try (var reader = new PemReader(new StringReader(lines))) {
+      for (PemObject each = reader.readPemObject(); each != null; each = reader.readPemObject()) {
+        if (each.getType().equals(label)) {
+          return Optional.of(each.getContent());
+        }
+      }
+      return Optional.empty();
+    } catch (IOException | DecoderException damaged) {
       return Optional.empty();
     }
   }

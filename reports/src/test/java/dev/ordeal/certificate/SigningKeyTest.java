@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,5 +87,19 @@ class SigningKeyTest {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     assertThatThrownBy(() -> SigningKey.at(file)).hasMessageContaining("no private key");
     assertThatThrownBy(() -> VerificationKey.read(file)).hasMessageContaining("no public key");
+  }
+
+  @Test
+  void a_public_key_is_read_however_an_editor_or_a_mail_has_changed_its_text() throws Exception {
+    VerificationKey key = Certifications.key(folder).publicKey();
+    String pem = key.pem();
+    for (String text :
+        List.of(
+            "\uFEFF" + pem.replace("\n", "\r\n"),
+            "Our key:\n" + pem.indent(4) + "Regards",
+            pem.replace('\n', ' '))) {
+      Path file = Files.writeString(folder.resolve("saved.pub"), text);
+      assertThat(VerificationKey.read(file).fingerprint()).isEqualTo(key.fingerprint());
+    }
   }
 }

@@ -10,15 +10,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import tools.jackson.databind.json.JsonMapper;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Present;
+import org.snakeyaml.engine.v2.api.lowlevel.Serialize;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.representer.StandardRepresenter;
 
 /** Builds the text of an environment file from maps, lists, scalars and nodes of another file. */
 final class EnvironmentText {
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9/_.][A-Za-z0-9/_.-]*");
-  private static final Pattern NO_STRING =
-      Pattern.compile("(?i)true|false|null|yes|no|on|off|\\.(inf|nan)|[0-9._]+");
+  private static final DumpSettings SETTINGS =
+      DumpSettings.builder().setDefaultFlowStyle(FlowStyle.FLOW).setSplitLines(false).build();
 
   private final SequencedMap<String, Object> compose = new LinkedHashMap<>();
   private final SequencedMap<String, Object> top = new LinkedHashMap<>();
@@ -84,51 +88,47 @@ final class EnvironmentText {
 
   /** The file, below {@code comment}. */
   String text(String comment) {
-    var text = new StringBuilder();
-    comment.lines().forEach(line -> text.append("# ").append(line).append('\n'));
-    text.append("compose:\n");
-    block(text, "  ", compose);
-    block(text, "", top);
-    return text.toString();
+    Map<String, Object> all = new LinkedHashMap<>(Map.of("compose", compose));
+    all.putAll(top);
+    var root = (MappingNode) new StandardRepresenter(SETTINGS).represent(plain(all));
+    oneKeyPerLine(root);
+    oneKeyPerLine((MappingNode) root.getValue().getFirst().getValueNode());
+    return comment.lines().map(line -> "# " + line + "\n").collect(Collectors.joining())
+        + new Present(SETTINGS).emitToString(new Serialize(SETTINGS).serializeOne(root).iterator());
   }
 
-  private static void block(StringBuilder text, String indent, Map<?, ?> entries) {
-    entries.forEach((key, value) -> {
-      text.append(indent).append(flow(key)).append(':');
-      if (value instanceof Map<?, ?> map && map.values().stream().allMatch(Map.class::isInstance)) {
-        block(text.append('\n'), indent + "  ", map);
-      } else {
-        text.append(' ').append(flow(value)).append('\n');
+  /** So are the mappings within it that have only mappings. */
+  private static void oneKeyPerLine(MappingNode mapping) {
+    mapping.setFlowStyle(FlowStyle.BLOCK);
+    for (NodeTuple entry : mapping.getValue()) {
+      if (entry.getValueNode() instanceof MappingNode inner
+          && inner.getValue().stream()
+              .allMatch(each -> each.getValueNode() instanceof MappingNode)) {
+        oneKeyPerLine(inner);
       }
-    });
+    }
   }
 
-  private static String flow(Object value) {
+  /**
+   * A copy of only maps, lists and scalars. Nothing in it is shared, which would give an anchor.
+   */
+  private static Object plain(Object value) {
     return switch (value) {
-      case String text -> NO_STRING.matcher(text).matches() ? quoted(text) : plainIfSafe(text);
-      case Collection<?> items ->
-          items.stream().map(EnvironmentText::flow).collect(Collectors.joining(", ", "[", "]"));
-      case Map<?, ?> map ->
-          map.entrySet().stream()
-              .map(entry -> flow(entry.getKey()) + ": " + flow(entry.getValue()))
-              .collect(Collectors.joining(", ", "{ ", " }"));
-      case LocatedNode.Scalar scalar ->
-          scalar.quoted() ? quoted(scalar.text()) : plainIfSafe(scalar.text());
-      case LocatedNode.Sequence list -> flow(list.items());
+      case LocatedNode.Scalar scalar -> scalar.text();
+      case LocatedNode.Sequence list -> plain(list.items());
       case LocatedNode.Mapping mapping -> {
-        Map<Object, Object> map = new LinkedHashMap<>();
-        mapping.entries().forEach(entry -> map.put(entry.key(), entry.value()));
-        yield flow(map);
+        Map<Object, Object> copy = new LinkedHashMap<>();
+        mapping.entries().forEach(entry -> copy.put(entry.key().text(), plain(entry.value())));
+        yield copy;
       }
+      case Collection<?> items -> items.stream().map(EnvironmentText::plain).toList();
+      case Map<?, ?> map -> {
+        Map<Object, Object> copy = new LinkedHashMap<>();
+        map.forEach((key, each) -> copy.put(key, plain(each)));
+        yield copy;
+      }
+      case Number _, Boolean _ -> value;
       default -> value.toString();
     };
-  }
-
-  private static String plainIfSafe(String text) {
-    return PLAIN.matcher(text).matches() ? text : quoted(text);
-  }
-
-  private static String quoted(String text) {
-    return JsonMapper.shared().writeValueAsString(text);
   }
 }

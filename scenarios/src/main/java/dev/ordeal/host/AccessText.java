@@ -2,6 +2,7 @@ package dev.ordeal.host;
 
 import static dev.ordeal.terminal.TextTable.text;
 
+import com.google.common.net.HostAndPort;
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -104,7 +105,7 @@ final class AccessText {
     List<String> addresses = writeAddresses(access, plan);
     String hosts =
         addresses.stream()
-            .map(address -> address.replaceFirst(":.*", ""))
+            .map(address -> HostAndPort.fromString(address).getHost())
             .collect(Collectors.joining(","));
     String attributes =
         plan.route() instanceof ClientRoute.Direct ? " PGTARGETSESSIONATTRS=read-write" : "";
@@ -112,7 +113,8 @@ final class AccessText {
         .findFirst()
         .map(first ->
             "  PGPASSWORD=$(sed -n s/^ORDEAL=//p %s)%s psql -h %s -p %s -U ordeal ordeal"
-                .formatted(secretsFile(), attributes, hosts, first.replaceFirst(".*:", "")));
+                .formatted(
+                    secretsFile(), attributes, hosts, HostAndPort.fromString(first).getPort()));
   }
 
   /** It names the nodes, because the names that they advertise resolve only in the containers. */

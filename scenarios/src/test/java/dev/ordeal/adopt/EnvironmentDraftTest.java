@@ -77,7 +77,7 @@ class EnvironmentDraftTest {
             "{ compose: { logins: { superuser: { user: a, password: b } } }, disk: 2GB }",
             problems);
     assertThat(draft("a: {image: postgres}, b: {image: postgres}").orElseThrow().text())
-        .contains("logins: { superuser: { user: a, password: b } }", "disk: 2GB");
+        .contains("logins:\n    superuser: {user: a, password: b}", "disk: 2GB");
   }
 
   private Optional<Adoption> draft(Path file, JsonNode model) {
@@ -162,7 +162,7 @@ class EnvironmentDraftTest {
         .asString()
         .startsWith("draft|only the files were read");
     assertThat(draft.text())
-        .contains("services: { pool-1: Pool_1 }", "replication: { mode: synchronous, standbys: 2 }")
+        .contains("services: {pool-1: Pool_1}", "replication: {mode: synchronous, standbys: 2}")
         .doesNotContain("store");
   }
 
@@ -171,9 +171,9 @@ class EnvironmentDraftTest {
       delimiter = '|',
       textBlock =
           """
-          consul: {host: client}     | store: { kind: consul, members: [server] }
-          zookeeper: {hosts: [zoo]}  | store: { kind: zookeeper, members: [zoo] }
-          etcd3: {hosts: [kv]}       | store: { members: [kv] }
+          consul: {host: client}     | store: {kind: consul, members: [server]}
+          zookeeper: {hosts: [zoo]}  | store: {kind: zookeeper, members: [zoo]}
+          etcd3: {hosts: [kv]}       | store: {members: [kv]}
           """)
   void the_store_is_the_one_for_which_patroni_is_configured(String section, String expected)
       throws IOException {
@@ -209,7 +209,7 @@ class EnvironmentDraftTest {
         withConfiguration("bootstrap: {dcs: {ttl: '${TTL}', synchronous_mode: '${MODE}'}}", "")
             .orElseThrow();
 
-    assertThat(draft.text()).endsWith("nodes: [db1, db2]\nagent: { kind: patroni }\n");
+    assertThat(draft.text()).endsWith("nodes: [db1, db2]\nagent: {kind: patroni}\n");
   }
 
   @Test
@@ -228,7 +228,7 @@ class EnvironmentDraftTest {
     String node = "{environment: {REPMGR_NODE_NAME: n, POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS: '1'}}";
 
     assertThat(draft("a: %1$s, b: %1$s".formatted(node)).orElseThrow().text())
-        .endsWith("replication: { mode: synchronous }\nagent: { kind: other }\n");
+        .endsWith("replication: {mode: synchronous}\nagent: {kind: other}\n");
   }
 
   @Test

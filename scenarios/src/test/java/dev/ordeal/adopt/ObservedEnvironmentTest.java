@@ -122,14 +122,14 @@ class ObservedEnvironmentTest {
         .endsWith(
             """
             compose:
-              file: "my compose.yaml"
-              ports: { postgresql: 5432, rest-api: 8008, etcd: 2379, etcd-peers: 2380, writes: 6432, reads: 6433, statistics: 8404 }
+              file: my compose.yaml
+              ports: {postgresql: 5432, rest-api: 8008, etcd: 2379, etcd-peers: 2380, writes: 6432, reads: 6433, statistics: 8404}
               keys: /service/orders/
             nodes: [db1, db2]
-            store: { members: [dcs] }
-            proxy: { name: lb, balance: least-connections }
-            replication: { mode: synchronous, standbys: 1, maximum-lag-on-failover: 1MB }
-            agent: { kind: patroni, ttl: 20s, loop-wait: 1s, retry-timeout: 9s }
+            store: {members: [dcs]}
+            proxy: {name: lb, balance: least-connections}
+            replication: {mode: synchronous, standbys: 1, maximum-lag-on-failover: 1MB}
+            agent: {kind: patroni, ttl: 20s, loop-wait: 1s, retry-timeout: 9s}
             """);
   }
 
@@ -192,7 +192,7 @@ class ObservedEnvironmentTest {
         .map(Link::destination)
         .containsExactly("lb2", "lb");
     assertThat(adoption(route).text())
-        .contains("database: orders", "databases: { writes: rw }", "reads-include-primary: true");
+        .contains("database: orders", "databases: {writes: rw}", "reads-include-primary: true");
   }
 
   @Test
@@ -281,7 +281,7 @@ class ObservedEnvironmentTest {
     readBack(ONE_PROXY);
 
     assertThat(adoption(ONE_PROXY).text())
-        .contains("store: { kind: zookeeper, members: [zoo1, zoo2] }");
+        .contains("store: {kind: zookeeper, members: [zoo1, zoo2]}");
   }
 
   @Test

@@ -79,8 +79,8 @@ class StoreProjectsIT {
 
     assertThat(observedAndJudged(project, "40s"))
         .contains(
-            "store: { kind: zookeeper, members: [zoo1, zoo2, zoo3] }",
-            "zoo3: { zookeeper: 2183, zookeeper-peers: 2883, zookeeper-election: 3883 }");
+            "store: {kind: zookeeper, members: [zoo1, zoo2, zoo3]}",
+            "zoo3: {zookeeper: 2183, zookeeper-peers: 2883, zookeeper-election: 3883}");
   }
 
   /**
@@ -106,7 +106,7 @@ class StoreProjectsIT {
             .patroni("ttl: 20", "ttl: 300");
 
     assertThat(observedAndJudged(project, "60s"))
-        .contains("store: { kind: consul, members: [kv1, kv2, kv3] }")
+        .contains("store: {kind: consul, members: [kv1, kv2, kv3]}")
         .doesNotContain("store-gateways");
   }
 
@@ -131,7 +131,7 @@ class StoreProjectsIT {
     ProjectVariant project = withStore("consul: { host: agent, token: " + TOKEN + " }", services);
 
     assertThat(observedAndJudged(project, "40s"))
-        .contains("store: { kind: consul, members: [kv] }", "store-gateways: [agent]");
+        .contains("store: {kind: consul, members: [kv]}", "store-gateways: [agent]");
   }
 
   /** Returns the environment file. */

@@ -67,8 +67,8 @@ class UserProjectsIT {
             "disk: 600MB",
             "keys: /service/orders/",
             "nodes: [db1, db2]",
-            "store: { members: [dcs] }",
-            "proxy: { name: lb");
+            "store: {members: [dcs]}",
+            "proxy: {name: lb");
     survivesSwitchover(project);
   }
 
@@ -78,14 +78,14 @@ class UserProjectsIT {
             new ProjectVariant("etcd's API v2")
                 .patroni("etcd3:", "etcd:")
                 .compose("command: [", "command: [--enable-v2=true, "),
-            "store: { members: [dcs] }"),
+            "store: {members: [dcs]}"),
         arguments(new ProjectVariant("no proxy").compose("  lb:", "  # lb:"), "route: direct"),
         arguments(
             new ProjectVariant("a second proxy in the override file")
                 .file(
                     "compose.override.yaml",
                     "services: { lb2: { extends: { file: compose.yaml, service: lb } } }"),
-            "route: { through: [lb, lb2], writes: [lb, lb2], reads: [lb, lb2] }"),
+            "route: {through: [lb, lb2], writes: [lb, lb2], reads: [lb, lb2]}"),
         arguments(
             new ProjectVariant("configuration from a template in a writable folder")
                 .patroni("test-superuser", "SECRET")

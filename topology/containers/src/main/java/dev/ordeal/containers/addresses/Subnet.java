@@ -1,24 +1,20 @@
 package dev.ordeal.containers.addresses;
 
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The /22 network of one environment. Its first /24 holds the containers, its second the addresses
  * of the links, which all belong to the Toxiproxy container.
- *
- * @param first the first address, as a number; a multiple of 1024
  */
-public record Subnet(int first) {
-  private static final int BASE = 198 << 24 | 18 << 16 | 64 << 8;
-
+public record Subnet(Ipv4Range range) {
   /** The subnets that environments may have: 198.18.64.0/18 in pieces of /22, lowest first. */
   public static List<Subnet> all() {
-    return IntStream.range(0, 16).mapToObj(index -> new Subnet(BASE + index * 1024)).toList();
-  }
-
-  public Ipv4Range range() {
-    return new Ipv4Range(first, 22);
+    return Ipv4Range.parse("198.18.64.0/18")
+        .block()
+        .setPrefixLength(22, false)
+        .prefixBlockStream()
+        .map(block -> new Subnet(new Ipv4Range(block)))
+        .toList();
   }
 
   public String cidr() {
@@ -27,7 +23,7 @@ public record Subnet(int first) {
 
   /** The range that is routed to the Toxiproxy container. */
   public String linkRange() {
-    return new Ipv4Range(first + 256, 24).toString();
+    return range.address(256) + "/24";
   }
 
   public String gateway() {

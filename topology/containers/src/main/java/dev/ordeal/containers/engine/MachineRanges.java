@@ -1,6 +1,7 @@
 package dev.ordeal.containers.engine;
 
 import dev.ordeal.containers.addresses.Ipv4Range;
+import inet.ipaddr.ipv4.IPv4Address;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.NetworkInterface;
@@ -44,10 +45,11 @@ public final class MachineRanges {
         .skip(1)
         .map(line -> line.split("\\s+", -1))
         .map(fields ->
-            new Ipv4Range(
+            new IPv4Address(
                 Integer.reverseBytes(Integer.parseUnsignedInt(fields[1], 16)),
                 Integer.bitCount(Integer.parseUnsignedInt(fields[7], 16))))
-        .filter(route -> route.bits() >= SHORTEST_PREFIX)
+        .filter(route -> route.getPrefixLength() >= SHORTEST_PREFIX)
+        .map(Ipv4Range::new)
         .toList();
   }
 }

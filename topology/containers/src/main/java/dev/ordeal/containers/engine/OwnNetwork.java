@@ -152,7 +152,7 @@ public final class OwnNetwork implements Network {
 
   /** The parts of its range, as environments of Ordeal's own use them. */
   public Subnet subnet() {
-    return new Subnet(range.first());
+    return new Subnet(range);
   }
 
   @Override

@@ -29,9 +29,7 @@ public final class MovedLinks {
 
   /** It is in the third /24 of the environment's subnet. */
   public static String secondAddress(String first) {
-    return new Ipv4Range(Ipv4Range.parse(first).first() + RANGE_SIZE, 32)
-        .toString()
-        .replace("/32", "");
+    return Ipv4Range.parse(first).block().increment(RANGE_SIZE).toCanonicalString();
   }
 
   public synchronized boolean contains(String firstAddress) {

@@ -1,6 +1,7 @@
 package dev.ordeal.live.application;
 
 import dev.ordeal.environment.Database;
+import dev.ordeal.live.network.Endpoint;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -18,7 +19,7 @@ public final class ConnectionVariables {
 
   /** Ordeal's variables and the user's, whose values may refer to Ordeal's. */
   public static Map<String, String> with(Map<String, String> own, Database database) {
-    List<String[]> hosts = database.writeHosts().stream().map(host -> host.split(":", -1)).toList();
+    List<Endpoint> hosts = database.writeHosts().stream().map(Endpoint::parse).toList();
     Map<String, String> known = new TreeMap<>();
     known.put("JDBC_URL", database.jdbcUrl());
     known.put(
@@ -27,8 +28,10 @@ public final class ConnectionVariables {
             .libpqUrl()
             .replaceFirst(
                 "@", ":" + URLEncoder.encode(database.password(), StandardCharsets.UTF_8) + "@"));
-    known.put("PGHOST", hosts.stream().map(host -> host[0]).collect(Collectors.joining(",")));
-    known.put("PGPORT", hosts.stream().map(host -> host[1]).collect(Collectors.joining(",")));
+    known.put("PGHOST", hosts.stream().map(Endpoint::address).collect(Collectors.joining(",")));
+    known.put(
+        "PGPORT",
+        hosts.stream().map(host -> String.valueOf(host.port())).collect(Collectors.joining(",")));
     known.put("PGDATABASE", database.name());
     known.put("PGUSER", database.user());
     known.put("PGPASSWORD", database.password());

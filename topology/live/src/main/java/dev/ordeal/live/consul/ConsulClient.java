@@ -1,5 +1,6 @@
 package dev.ordeal.live.consul;
 
+import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.live.inspection.RunningPatroni;
 import dev.ordeal.live.network.ClientTls;
 import dev.ordeal.live.network.HttpService;
@@ -134,7 +135,8 @@ final class ConsulClient implements MemberClient {
       String leader = parse(api.get("/v1/status/leader", headers, limit), JsonNode::asString);
       return Optional.of(leader)
           .filter(address -> !address.isEmpty())
-          .map(address -> new Role(isOwnAddress.test(address.replaceFirst(":\\d+$", "")), 0));
+          .flatMap(WrittenAddress::parse)
+          .map(address -> new Role(isOwnAddress.test(address.getHost()), 0));
     }
     return parse(self, agent -> roleIn(agent.path("Stats").path("raft")));
   }

@@ -1,10 +1,9 @@
 package dev.ordeal.live.discovery;
 
+import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.live.inspection.RunningService;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Finds the services behind the host names in the configuration of {@code service}.
@@ -12,17 +11,11 @@ import java.util.regex.Pattern;
  * @param known the addresses by name that earlier looks at the service have found
  */
 record Resolver(RunningService service, AddressBook book, Map<String, List<String>> known) {
-  private static final Pattern HOST =
-      Pattern.compile("(?:\\w+://)?(?:[^@]*@)?(?<host>[^:/]*)(?::(?<port>\\d{1,5}))?.*");
-
   /** For {@code host}, {@code host:port} or a URL. */
   List<TargetPort> targets(String address) {
-    Matcher parts = HOST.matcher(address);
-    if (!parts.matches()) {
-      return List.of();
-    }
-    String port = parts.group("port");
-    return targets(parts.group("host"), port == null ? TargetPort.UNKNOWN : Integer.parseInt(port));
+    return WrittenAddress.parse(address)
+        .map(parts -> targets(parts.getHost(), parts.getPortOrDefault(TargetPort.UNKNOWN)))
+        .orElse(List.of());
   }
 
   /** None if {@code host} is no service of the project. */

@@ -7,6 +7,7 @@ import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.ExistingPlan.Member;
 import dev.ordeal.environment.plan.MemberNames;
+import dev.ordeal.live.network.Endpoint;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -70,9 +71,10 @@ public record ClusterDescription(
       members.put(
           name,
           new Member(
-              member.path("host").asString().replaceFirst("^[^\\[]*:.*", "[$0]")
-                  + ":"
-                  + member.path("port").asInt(ServicePorts.POSTGRESQL),
+              new Endpoint(
+                      member.path("host").asString(),
+                      member.path("port").asInt(ServicePorts.POSTGRESQL))
+                  .toString(),
               Optional.of(new PatroniApi(member.path("api_url").asString()).url())));
     }
     return members;

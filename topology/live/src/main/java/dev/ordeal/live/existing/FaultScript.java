@@ -1,5 +1,6 @@
 package dev.ordeal.live.existing;
 
+import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.ExistingPlan;
@@ -146,7 +147,8 @@ final class FaultScript implements AutoCloseable {
             Stream.ofNullable(plan.members().get(entry.member()))
                 .flatMap(member ->
                     Stream.concat(Stream.of(member.postgresql()), member.restApi().stream()))
-                .map(address -> address.replaceFirst(".*:", ""))
+                .flatMap(address -> WrittenAddress.parse(address).stream())
+                .map(address -> String.valueOf(address.getPort()))
                 .collect(Collectors.joining(","))));
     var script = new StringBuilder();
     variables.forEach((name, value) ->

@@ -1,6 +1,7 @@
 package dev.ordeal.live.existing;
 
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
 import dev.ordeal.environment.plan.ConnectionSecurity;
@@ -45,7 +46,8 @@ public record PatroniApi(String url) {
     Matcher parts =
         Pattern.compile("(https?):/+(\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?(/.*)?")
             .matcher(url);
-    if (!parts.matches()) {
+    if (!parts.matches()
+        || WrittenAddress.parse(parts.group(2) + Objects.toString(parts.group(3), "")).isEmpty()) {
       throw new UnsupportedProject(
           "invalid URL of Patroni's REST API; write it like http://db1:8008");
     }

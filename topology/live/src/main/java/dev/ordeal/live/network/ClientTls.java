@@ -1,30 +1,29 @@
 package dev.ordeal.live.network;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.bouncycastle.util.encoders.DecoderException;
 
 /**
  * TLS for connections to the services of a copy. Servers are not verified: they are reached at the
@@ -38,9 +37,6 @@ public record ClientTls(Optional<String> certificate, Optional<String> key) {
   public static final ClientTls ANONYMOUS = new ClientTls(Optional.empty(), Optional.empty());
 
   private static final char[] NO_PASSWORD = {};
-  private static final int SEQUENCE = 0x30;
-  private static final int OCTET_STRING = 0x04;
-  private static final byte[] VERSION_0 = {2, 1, 0};
 
   /** Presents the certificate if it and its key can be read. */
   public SSLContext context() {
@@ -62,69 +58,50 @@ public record ClientTls(Optional<String> certificate, Optional<String> key) {
   public KeyManager[] keyManagers() {
     try {
       List<Certificate> chain = new ArrayList<>();
-      for (byte[] block : blocks(certificate, "CERTIFICATE")) {
-        chain.add(
-            CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(block)));
+      for (Object block : blocks(certificate)) {
+        if (block instanceof X509CertificateHolder each) {
+          chain.add(new JcaX509CertificateConverter().getCertificate(each));
+        }
       }
       if (chain.isEmpty()) {
         return new KeyManager[0];
       }
       KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, NO_PASSWORD);
-      PrivateKey own = privateKey(chain.getFirst().getPublicKey());
-      store.setKeyEntry("client", own, NO_PASSWORD, chain.toArray(Certificate[]::new));
+      store.setKeyEntry("client", privateKey(), NO_PASSWORD, chain.toArray(Certificate[]::new));
       var factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       factory.init(store, NO_PASSWORD);
       return factory.getKeyManagers();
-    } catch (GeneralSecurityException | IOException e) {
+    } catch (GeneralSecurityException | IOException | DecoderException e) {
       // A server that requires the certificate says so in the handshake.
       return new KeyManager[0];
     }
   }
 
-  private PrivateKey privateKey(PublicKey counterpart) throws GeneralSecurityException {
-    byte[] pkcs8 =
-        blocks(key, "PRIVATE KEY").stream()
-            .findFirst()
-            .or(() ->
-                blocks(key, "(?:RSA|EC) PRIVATE KEY").stream()
-                    .findFirst()
-                    .map(traditional -> toPkcs8(traditional, counterpart)))
-            .orElseThrow(() -> new GeneralSecurityException("no unencrypted private key"));
-    return KeyFactory.getInstance(counterpart.getAlgorithm())
-        .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-  }
-
-  /** PKCS #8 is OpenSSL's traditional key after the algorithm, with which a public key begins. */
-  private static byte[] toPkcs8(byte[] traditional, PublicKey counterpart) {
-    byte[] encoded = counterpart.getEncoded();
-    int start = 2 + (encoded[1] < 0 ? encoded[1] & 0x7f : 0);
-    byte[] algorithm = Arrays.copyOfRange(encoded, start, start + 2 + encoded[start + 1]);
-    return der(SEQUENCE, VERSION_0, algorithm, der(OCTET_STRING, traditional));
-  }
-
-  private static byte[] der(int tag, byte[]... parts) {
-    int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
-    var out = new ByteArrayOutputStream();
-    out.write(tag);
-    if (length > 0xff) {
-      out.write(0x82);
-      out.write(length >> 8);
-    } else if (length > 0x7f) {
-      out.write(0x81);
+  private PrivateKey privateKey() throws IOException {
+    for (Object block : blocks(key)) {
+      Object found = block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block;
+      if (found instanceof PrivateKeyInfo unencrypted) {
+        return new JcaPEMKeyConverter().getPrivateKey(unencrypted);
+      }
     }
-    out.write(length);
-    Arrays.stream(parts).forEach(out::writeBytes);
-    return out.toByteArray();
+    throw new IOException("no unencrypted private key");
   }
 
-  private static List<byte[]> blocks(Optional<String> pem, String label) {
-    return Pattern.compile("-----BEGIN " + label + "-----([\\sA-Za-z0-9+/]+)[=\\s]*-----END")
-        .matcher(pem.orElse(""))
-        .results()
-        .map(block -> Base64.getMimeDecoder().decode(block.group(1)))
-        .toList();
+  /** The certificates and keys; a file may have other blocks too, such as DH parameters. */
+  private static List<Object> blocks(Optional<String> pem) throws IOException {
+    // The parser needs each boundary on its own line, without indentation or a byte order mark.
+    // Other boundaries are broken up, so that it skips their blocks as comments.
+    String lines =
+        pem.orElse("")
+            .replaceAll("-----(BEGIN|END) (CERTIFICATE|[A-Z ]*PRIVATE KEY)-----|-----", "\n$0\n");
+    List<Object> blocks = new ArrayList<>();
+    try (var parser = new PEMParser(new StringReader(lines))) {
+      for (Object each = parser.readObject(); each != null; each = parser.readObject()) {
+        blocks.add(each);
+      }
+    }
+    return blocks;
   }
 
   @Override

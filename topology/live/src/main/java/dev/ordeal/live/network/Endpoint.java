@@ -1,8 +1,9 @@
 package dev.ordeal.live.network;
 
+import com.google.common.net.HostAndPort;
 import java.net.InetSocketAddress;
 
-/** Where something listens. */
+/** Where something listens. An IPv6 address has no brackets. */
 public record Endpoint(String address, int port) {
   public InetSocketAddress socketAddress() {
     return new InetSocketAddress(address, port);
@@ -10,12 +11,12 @@ public record Endpoint(String address, int port) {
 
   @Override
   public String toString() {
-    return address + ":" + port;
+    return HostAndPort.fromParts(address, port).toString();
   }
 
   /** The reverse of {@link #toString}. */
   public static Endpoint parse(String text) {
-    int colon = text.lastIndexOf(':');
-    return new Endpoint(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+    HostAndPort parts = HostAndPort.fromString(text);
+    return new Endpoint(parts.getHost(), parts.getPort());
   }
 }

@@ -1,15 +1,19 @@
 package dev.ordeal.live.probes;
 
+import com.google.common.net.HostAndPort;
+import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.environment.running.Probes.ProxyLine;
 import dev.ordeal.environment.running.Probes.ProxyView;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
 
 /** Parses HAProxy's statistics, which the runtime socket and the statistics page return as CSV. */
 final class ProxyStatistics {
@@ -35,6 +39,19 @@ final class ProxyStatistics {
           "dcon",
           "dses",
           "dreq");
+
+  /** The header begins like a comment. */
+  private static final String SECTION = "# pxname";
+
+  /** Each line ends with a comma. Text that is not CSV gives rows without the expected columns. */
+  private static final CSVFormat FORMAT =
+      CSVFormat.DEFAULT
+          .builder()
+          .setHeader()
+          .setAllowMissingColumnNames(true)
+          .setLenientEof(true)
+          .setTrailingData(true)
+          .get();
 
   private ProxyStatistics() {}
 
@@ -90,36 +107,25 @@ final class ProxyStatistics {
    * @throws IllegalArgumentException when a column is missing or a line is incomplete
    */
   static List<Server> servers(String csv) {
-    List<String> rows = csv.lines().filter(row -> !row.isBlank()).toList();
-    if (rows.isEmpty()) {
-      throw new IllegalArgumentException("no header in HAProxy's statistics");
-    }
-    List<String> header = cells(rows.getFirst().replaceFirst("^# ", ""));
-    int backend = column(header, "pxname");
-    int name = column(header, "svname");
-    int status = column(header, "status");
-    int sessions = column(header, "scur");
-    int total = column(header, "stot");
-    List<Server> servers = new ArrayList<>();
-    for (String row : rows.subList(1, rows.size())) {
-      List<String> cells = cells(row);
-      if (cells.size() <= Collections.max(List.of(backend, name, status, sessions, total))) {
-        throw new IllegalArgumentException("incomplete line in HAProxy's statistics: " + row);
+    CSVParser table = table(csv);
+    for (String name : List.of(SECTION, "svname", "status", "scur", "stot")) {
+      if (!table.getHeaderNames().contains(name)) {
+        throw new IllegalArgumentException("no column '" + name + "' in HAProxy's statistics");
       }
-      if (!TOTALS.contains(cells.get(name))) {
-        servers.add(
+    }
+    return table.stream()
+        .filter(row -> !TOTALS.contains(row.get("svname")))
+        .map(row ->
             new Server(
-                cells.get(backend),
-                cells.get(name),
-                optional(cells, header.indexOf("addr")).replaceFirst(":\\d+$", ""),
-                (cells.get(status).startsWith("UP") || cells.get(status).equals(UNCHECKED))
-                    && !optional(cells, header.indexOf("weight")).equals("0"),
-                optional(cells, header.indexOf("bck")).equals("1"),
-                Integer.parseInt(cells.get(sessions)),
-                Long.parseLong(cells.get(total))));
-      }
-    }
-    return List.copyOf(servers);
+                row.get(SECTION),
+                row.get("svname"),
+                WrittenAddress.parse(optional(row, "addr")).map(HostAndPort::getHost).orElse(""),
+                (row.get("status").startsWith("UP") || row.get("status").equals(UNCHECKED))
+                    && !optional(row, "weight").equals("0"),
+                optional(row, "bck").equals("1"),
+                Integer.parseInt(row.get("scur")),
+                Long.parseLong(row.get("stot"))))
+        .toList();
   }
 
   /**
@@ -128,14 +134,12 @@ final class ProxyStatistics {
    */
   static SortedMap<String, SortedMap<String, Long>> counters(String csv) {
     SortedMap<String, SortedMap<String, Long>> sections = new TreeMap<>();
-    List<String> header = cells(csv.lines().findFirst().orElse("").replaceFirst("^# ", ""));
-    for (List<String> row : csv.lines().skip(1).map(ProxyStatistics::cells).toList()) {
-      if (TOTALS.contains(optional(row, header.indexOf("svname")))
-          && optional(row, header.indexOf("mode")).equals("tcp")) {
+    for (CSVRecord row : table(csv)) {
+      if (TOTALS.contains(optional(row, "svname")) && optional(row, "mode").equals("tcp")) {
         SortedMap<String, Long> counters =
-            sections.computeIfAbsent(row.getFirst(), _ -> new TreeMap<>());
+            sections.computeIfAbsent(row.get(0), _ -> new TreeMap<>());
         for (String name : COUNTERS) {
-          String value = optional(row, header.indexOf(name));
+          String value = optional(row, name);
           if (value.matches("\\d{1,18}")) {
             counters.merge(name, Long.valueOf(value), Math::max);
           }
@@ -145,21 +149,15 @@ final class ProxyStatistics {
     return sections;
   }
 
-  /** The text of a failed check is quoted if it contains a comma. */
-  private static List<String> cells(String row) {
-    String plain = row.indexOf('"') < 0 ? row : row.replaceAll("\"[^\"]*\"", "");
-    return List.of(plain.split(",", -1));
-  }
-
-  private static String optional(List<String> cells, int index) {
-    return index >= 0 && index < cells.size() ? cells.get(index) : "";
-  }
-
-  private static int column(List<String> header, String name) {
-    int index = header.indexOf(name);
-    if (index < 0) {
-      throw new IllegalArgumentException("no column '" + name + "' in HAProxy's statistics");
+  private static CSVParser table(String csv) {
+    try {
+      return CSVParser.parse(csv.strip(), FORMAT);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
     }
-    return index;
+  }
+
+  private static String optional(CSVRecord row, String column) {
+    return row.isSet(column) ? row.get(column) : "";
   }
 }

@@ -45,12 +45,7 @@ record PasswordFile(List<List<String>> lines) {
   }
 
   Optional<String> password(Endpoint host, String database, String user) {
-    List<String> wanted =
-        List.of(
-            host.address().replaceAll("[\\[\\]]", ""),
-            Integer.toString(host.port()),
-            database,
-            user);
+    List<String> wanted = List.of(host.address(), Integer.toString(host.port()), database, user);
     return lines.stream()
         .filter(line ->
             IntStream.range(0, wanted.size())

@@ -1,5 +1,6 @@
 package dev.ordeal.environment.plan;
 
+import com.google.common.net.HostAndPort;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.LocatedNode;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /** The key {@code existing} of an environment file. */
 final class ExistingForm {
   private static final String ADDRESS =
-      "(\\w[\\w.-]*|\\[[\\p{XDigit}:.]+]):([1-5]?\\d{1,4}|6[0-4]\\d{3}|65[0-4]\\d\\d)";
+      "(\\w[\\w.-]*|\\[\\p{XDigit}*:[\\p{XDigit}:.]+]):([1-5]?\\d{1,4}|6[0-4]\\d{3}|65[0-4]\\d\\d)";
   private static final Shape<DatabaseUrl> URL =
       Shape.of(
           Scalars.TEXT::schema,
@@ -197,7 +198,7 @@ final class ExistingForm {
         .get(MEMBERS, new TreeMap<>())
         .forEach((name, member) ->
             hosts.put(
-                name, member.get(HOST, member.need(POSTGRESQL).replaceAll("^\\[|]?:\\d+$", ""))));
+                name, member.get(HOST, HostAndPort.fromString(member.need(POSTGRESQL)).getHost())));
     Map<DrillFault, DrillCommands.Scripts> own = new EnumMap<>(DrillFault.class);
     for (DrillFault fault : DrillFault.values()) {
       permission(existing, fault)

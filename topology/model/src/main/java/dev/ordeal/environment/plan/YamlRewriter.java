@@ -10,6 +10,9 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Writes a document again with other values, and without comments and anchors, which could repeat
  * the old ones.
+ *
+ * <p>The exact text is a stored format: {@code verify} writes it again and compares its hash with
+ * that in a certificate. So it must not depend on the layout that a library chooses.
  */
 public final class YamlRewriter {
   private final BiFunction<List<String>, LocatedNode.Scalar, String> values;
