@@ -1,7 +1,6 @@
 package dev.ordeal.environment.configuration;
 
 import dev.ordeal.yaml.LocatedNode;
-import dev.ordeal.yaml.LocatedNode.Entry;
 import dev.ordeal.yaml.LocatedNode.Mapping;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,7 @@ final class Mappings {
         root.entries().stream()
             .map(entry ->
                 entry.key().text().equals(group) && entry.value() instanceof Mapping values
-                    ? new Entry(entry.key(), without(values, unwanted))
+                    ? new LocatedNode.Entry(entry.key(), without(values, unwanted))
                     : entry)
             .toList());
   }
@@ -48,12 +47,12 @@ final class Mappings {
   }
 
   private static Mapping merged(Mapping first, Mapping second, boolean firstWins) {
-    List<Entry> entries = new ArrayList<>();
-    for (Entry entry : first.entries()) {
-      Optional<Entry> other = second.entry(entry.key().text());
-      LocatedNode otherValue = other.map(Entry::value).orElse(null);
+    List<LocatedNode.Entry> entries = new ArrayList<>();
+    for (LocatedNode.Entry entry : first.entries()) {
+      Optional<LocatedNode.Entry> other = second.entry(entry.key().text());
+      LocatedNode otherValue = other.map(LocatedNode.Entry::value).orElse(null);
       if (entry.value() instanceof Mapping values && otherValue instanceof Mapping more) {
-        entries.add(new Entry(entry.key(), merged(values, more, firstWins)));
+        entries.add(new LocatedNode.Entry(entry.key(), merged(values, more, firstWins)));
       } else {
         entries.add(firstWins ? entry : other.orElse(entry));
       }

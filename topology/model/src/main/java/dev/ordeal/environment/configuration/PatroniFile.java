@@ -1,7 +1,6 @@
 package dev.ordeal.environment.configuration;
 
 import dev.ordeal.yaml.LocatedNode;
-import dev.ordeal.yaml.LocatedNode.Entry;
 import dev.ordeal.yaml.LocatedNode.Mapping;
 import dev.ordeal.yaml.LocatedNode.Scalar;
 import dev.ordeal.yaml.Position;
@@ -140,7 +139,7 @@ public record PatroniFile(Mapping root, boolean isLocal) {
   }
 
   /** A priority of 0 excludes a node, unless {@code nofailover} or {@code nosync} is false. */
-  private static boolean hasEffect(Entry tag, Mapping tags) {
+  private static boolean hasEffect(LocatedNode.Entry tag, Mapping tags) {
     String name = tag.key().text();
     return !PatroniYaml.isNull(tag.value())
         && (PatroniYaml.isTruthy(tag.value())
@@ -149,12 +148,12 @@ public record PatroniFile(Mapping root, boolean isLocal) {
   }
 
   /** Patroni parses {@code use_slots}; for other switches, any value that is not empty is true. */
-  static Entry asSwitch(Entry entry) {
+  static LocatedNode.Entry asSwitch(LocatedNode.Entry entry) {
     boolean isOn =
         entry.key().text().equals("use_slots")
             ? entry.value() instanceof Scalar value && PatroniModes.isTrue(value.text())
             : PatroniYaml.isTruthy(entry.value());
-    return new Entry(
+    return new LocatedNode.Entry(
         entry.key(), new Scalar(entry.value().position(), Boolean.toString(isOn), false));
   }
 
