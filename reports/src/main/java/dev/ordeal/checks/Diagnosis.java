@@ -86,7 +86,8 @@ public final class Diagnosis {
       if (lengthNs(witness) < LEAST_SHARE * lengthNs(longest.getFirst())) {
         break;
       }
-      for (Symptom symptom : symptoms.during(witness.fromNs(), witness.toNs(), nodes(witness))) {
+      for (Symptom symptom :
+          symptoms.during(witness.fromNs(), witness.toNs(), nodes(verdict, witness))) {
         if (isLoss && symptom.part() == Part.ROUTE) {
           // Failed requests do not explain why successful ones were lost.
           continue;
@@ -147,12 +148,18 @@ public final class Diagnosis {
     return witness.toNs() - witness.fromNs();
   }
 
-  /** The result of a step names its nodes only in its text. */
-  private List<String> nodes(Witness witness) {
-    List<String> words = List.of(witness.words().split("[^\\w-]+"));
-    return witness.nodes().isEmpty()
-        ? run.evidence().run().nodes().stream().filter(words::contains).toList()
-        : witness.nodes();
+  /** The witness of a step that was not done ends with that step, whose event has the nodes. */
+  private List<String> nodes(Verdict verdict, Witness witness) {
+    if (!witness.nodes().isEmpty() || !verdict.promise().equals("story")) {
+      return witness.nodes();
+    }
+    List<String> ofSteps =
+        run.evidence()
+            .of(Event.StepEnded.class)
+            .filter(step -> step.atNs() == witness.toNs())
+            .flatMap(step -> step.nodes().orElse(List.of()).stream())
+            .toList();
+    return run.evidence().run().nodes().stream().filter(ofSteps::contains).toList();
   }
 
   /** The pooler, if logs show that it failed and no fault on a link explains that. */

@@ -79,7 +79,7 @@ final class Findings {
   /** A violation that is also its own witness. */
   void violation(String sentence, List<String> nodes, long fromNs, long toNs) {
     violation(sentence);
-    witness(sentence, nodes, fromNs, toNs);
+    cite(sentence, nodes, fromNs, toNs);
   }
 
   /**
@@ -95,7 +95,13 @@ final class Findings {
     gaps.add(reason);
   }
 
+  /** An observation that was measured, whether or not it breaks the promise. */
   void witness(String sentence, List<String> nodes, long fromNs, long toNs) {
+    witnesses.add(new Witness(sentence, nodes, fromNs, toNs, false));
+  }
+
+  /** The observation behind a violation or a gap. */
+  void cite(String sentence, List<String> nodes, long fromNs, long toNs) {
     witnesses.add(new Witness(sentence, nodes, fromNs, toNs));
   }
 
@@ -164,7 +170,7 @@ final class Findings {
                   },
                   CheckText.either(targets));
       gap(sentence + " " + CheckText.from(silence.fromNs(), silence.toNs()));
-      witness(sentence, targets, silence.fromNs(), silence.toNs());
+      cite(sentence, targets, silence.fromNs(), silence.toNs());
     });
   }
 

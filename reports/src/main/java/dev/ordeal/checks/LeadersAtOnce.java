@@ -90,7 +90,7 @@ public record LeadersAtOnce(int atMost) implements Check {
             "%s did not answer %s, although it was under no fault; it may have committed writes too"
                 .formatted(node, CheckText.from(silent.fromNs(), silent.toNs()));
         findings.gap(sentence);
-        findings.witness(sentence, List.of(node), silent.fromNs(), silent.toNs());
+        findings.cite(sentence, List.of(node), silent.fromNs(), silent.toNs());
       }
     }
   }

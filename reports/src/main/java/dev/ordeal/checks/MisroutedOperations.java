@@ -27,7 +27,7 @@ final class MisroutedOperations {
       String sentence =
           "%s served %d %s, %s".formatted(node, operations.size(), what, CheckText.from(from, to));
       finding.accept(sentence);
-      findings.witness(sentence, List.of(node), from, to);
+      findings.cite(sentence, List.of(node), from, to);
     });
   }
 }

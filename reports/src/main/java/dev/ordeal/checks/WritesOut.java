@@ -130,7 +130,12 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
     }
     String sentence =
         describe(run, outage) + ignoredOutage(run, outage) + earlierOutage(run, outage);
-    findings.witness(sentence, outage.backAt().stream().toList(), outage.fromNs(), outage.toNs());
+    List<String> nodes = outage.backAt().stream().toList();
+    if (provenNs > atMost.toNanos() || !outage.ended()) {
+      findings.cite(sentence, nodes, outage.fromNs(), outage.toNs());
+    } else {
+      findings.witness(sentence, nodes, outage.fromNs(), outage.toNs());
+    }
     if (provenNs - beforeFaultNs > atMost.toNanos()) {
       findings.tooSlow(outage.ended() ? provenNs - beforeFaultNs : Long.MAX_VALUE, atMost);
       findings.violation(sentence + "; the promise allows " + DurationText.of(atMost));

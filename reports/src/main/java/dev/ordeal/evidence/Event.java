@@ -50,12 +50,23 @@ public sealed interface Event {
    *
    * @param words why it was not done; empty if it was
    * @param unknown true if the state that it waited for could not be observed; otherwise absent
+   * @param nodes those whose state the words describe; absent if it was done
    */
-  record StepEnded(long atNs, int index, boolean done, String words, Optional<Boolean> unknown)
+  record StepEnded(
+      long atNs,
+      int index,
+      boolean done,
+      String words,
+      Optional<Boolean> unknown,
+      Optional<List<String>> nodes)
       implements Event {
     /** A step whose result was observed. */
     public StepEnded(long atNs, int index, boolean done, String words) {
-      this(atNs, index, done, words, Optional.empty());
+      this(atNs, index, done, words, Optional.empty(), Optional.empty());
+    }
+
+    public StepEnded with(String words, Optional<List<String>> nodes) {
+      return new StepEnded(atNs, index, done, words, unknown, nodes);
     }
 
     /** Whether the step was observed to fail. */

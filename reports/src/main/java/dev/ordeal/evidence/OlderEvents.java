@@ -69,12 +69,16 @@ final class OlderEvents {
 
   private OlderEvents() {}
 
-  static Event upgraded(Event event) {
+  static Event upgraded(Event event, RunDescription run) {
     return switch (event) {
       case Event.Note e when e.fact().isEmpty() ->
           new Event.Note(e.atNs(), e.words(), meaning(e.words(), NOTES));
       case Event.StepStarted e when e.verb().isEmpty() ->
           new Event.StepStarted(e.atNs(), e.index(), e.text(), e.text().split("[ :]", 2)[0]);
+      case Event.StepEnded e when !e.done() && e.nodes().isEmpty() -> {
+        List<String> words = List.of(e.words().split("[^\\w-]+"));
+        yield e.with(e.words(), Optional.of(run.nodes().stream().filter(words::contains).toList()));
+      }
       case Event.FaultMarked e when e.reason().isEmpty() ->
           e.with(e.words(), meaning(e.words(), reasons(e.mark())));
       case Event.ConnectionTest e when e.beyondLimit().isEmpty() ->

@@ -55,7 +55,7 @@ public record RunFolder(Path path) {
           RunDescription run = EventCodec.run(description());
           var packed = new PackedEvents();
           if (Files.exists(events())) {
-            readEvents(packed);
+            readEvents(run, packed);
           }
           return new Evidence(run, packed, RunLogs.in(this, run));
         });
@@ -121,7 +121,7 @@ public record RunFolder(Path path) {
     }
   }
 
-  private void readEvents(PackedEvents packed) throws IOException {
+  private void readEvents(RunDescription run, PackedEvents packed) throws IOException {
     boolean isCut = !endsWithLine();
     long lastNs = 0;
     try (var lines =
@@ -136,7 +136,7 @@ public record RunFolder(Path path) {
               next == null && isCut
                   ? new Event.RunEnded(
                       lastNs, false, "line " + number + " of events.jsonl is incomplete")
-                  : OlderEvents.upgraded(EventCodec.event(line));
+                  : OlderEvents.upgraded(EventCodec.event(line), run);
           packed.add(event);
           lastNs = event.atNs();
         } catch (UnreadableEvidence error) {

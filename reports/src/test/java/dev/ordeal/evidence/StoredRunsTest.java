@@ -44,7 +44,8 @@ class StoredRunsTest {
       List<Event> stored = lines.stream().map(EventCodec::event).toList();
       assertThat(stored.stream().map(EventCodec::line)).containsExactlyElementsOf(lines);
       assertThat(evidence.events())
-          .containsExactlyElementsOf(stored.stream().map(OlderEvents::upgraded).toList());
+          .containsExactlyElementsOf(
+              stored.stream().map(each -> OlderEvents.upgraded(each, evidence.run())).toList());
       assertThat(EventCodec.run(evidence.run()))
           .isEqualTo(Files.readString(sample.resolve("run.json")));
     }

@@ -33,7 +33,7 @@ final class ArchiveReplay {
   StepResult check(NodeName standby, NodeName leader) {
     ServerView goal = goals.getOrDefault(leader, probes.server(leader, LIMIT));
     if (!goal.role().equals(Optional.of(Role.PRIMARY))) {
-      return new Unknown("the WAL position of " + leader + " is unknown");
+      return new Unknown("the WAL position of " + leader + " is unknown", leader);
     }
     goals.put(leader, goal);
     if (!switched.contains(leader) && probes.switchWal(leader, LIMIT)) {
@@ -41,10 +41,13 @@ final class ArchiveReplay {
     }
     ServerView view = probes.server(standby, LIMIT);
     if (view.reach() == Reach.REFUSED || view.role().equals(Optional.of(Role.PRIMARY))) {
-      return new Missed(standby + " does not run as a standby");
+      return new Missed(standby + " does not run as a standby", standby);
     }
     return view.hasReached(goal)
         ? StepResult.met()
-        : new Unknown(standby + " has not replayed the WAL of " + leader + " from the archive");
+        : new Unknown(
+            standby + " has not replayed the WAL of " + leader + " from the archive",
+            standby,
+            leader);
   }
 }

@@ -136,8 +136,8 @@ final class CommandRunner {
       String problem =
           switch (begin(inBackground)) {
             case StepResult.Met _ -> "";
-            case StepResult.Missed(String detail) -> detail;
-            case StepResult.Unknown(String detail) -> detail;
+            case StepResult.Missed(String detail, _) -> detail;
+            case StepResult.Unknown(String detail, _) -> detail;
           };
       if (!problem.isEmpty()) {
         throw new FaultUnavailable(problem);
@@ -163,11 +163,7 @@ final class CommandRunner {
                 ? ""
                 : "%d attempts in %s failed; the last: "
                     .formatted(attempts, DurationText.of(run.world().monotonic().since(start)));
-        return switch (result) {
-          case StepResult.Met met -> met;
-          case StepResult.Missed(String detail) -> new StepResult.Missed(retries + detail);
-          case StepResult.Unknown(String detail) -> new StepResult.Unknown(retries + detail);
-        };
+        return result.withDetail(retries::concat);
       }
     }
 
@@ -192,7 +188,8 @@ final class CommandRunner {
           "on "
               + member
               + ", "
-              + quoted(command.stop("it did not end within " + DurationText.of(limit))));
+              + quoted(command.stop("it did not end within " + DurationText.of(limit))),
+          member);
     }
 
     /** A command may be meant to die with its member or with the leader, and then has no result. */
@@ -207,16 +204,19 @@ final class CommandRunner {
                   member,
                   sinceNs,
                   mark -> !action.isFault() || !mark.fault().equals(action.type().yamlName()))
-          && compare(ended) instanceof StepResult.Missed(String detail)) {
+          && compare(ended) instanceof StepResult.Missed(String detail, var nodes)) {
         String late = "later, in the background, " + detail;
         lateFailure.accept(
-            action.isFault() ? new StepResult.Unknown(late) : new StepResult.Missed(late));
+            action.isFault()
+                ? new StepResult.Unknown(late, nodes)
+                : new StepResult.Missed(late, nodes));
       }
     }
 
     private StepResult compare(Command.Result result) {
       if (result.status().isEmpty()) {
-        return new StepResult.Unknown("could not run it on " + member + ": " + quoted(result));
+        return new StepResult.Unknown(
+            "could not run it on " + member + ": " + quoted(result), member);
       }
       if (result.status().get() != action.status()) {
         return new StepResult.Missed(
@@ -224,7 +224,8 @@ final class CommandRunner {
                 .formatted(
                     member,
                     result.status().get(),
-                    result.output().isBlank() ? " and no output" : ": " + quoted(result)));
+                    result.output().isBlank() ? " and no output" : ": " + quoted(result)),
+            member);
       }
       return action
           .result()
@@ -232,7 +233,8 @@ final class CommandRunner {
           .<StepResult>map(wanted ->
               new StepResult.Missed(
                   "on %s, the result is '%s' instead of '%s'"
-                      .formatted(member, quoted(result), wanted)))
+                      .formatted(member, quoted(result), wanted),
+                  member))
           .orElse(StepResult.met());
     }
 

@@ -45,8 +45,8 @@ record Expectations(RunContext run, TargetResolver resolver) {
     StepResult check();
   }
 
-  private static StepResult observed(boolean isMet, String otherwise) {
-    return isMet ? StepResult.met() : new Missed(otherwise);
+  private static StepResult observed(boolean isMet, String otherwise, NodeName... nodes) {
+    return isMet ? StepResult.met() : new Missed(otherwise, nodes);
   }
 
   private boolean areQuiet(long sinceNs) {
@@ -69,13 +69,16 @@ record Expectations(RunContext run, TargetResolver resolver) {
     return cluster.unknown().standbys().stream()
         .filter(node -> !resolver.isUnderFault(node))
         .findFirst()
-        .<StepResult>map(node -> new Unknown("the server of " + node + " did not answer in time"))
+        .<StepResult>map(
+            node -> new Unknown("the server of " + node + " did not answer in time", node))
         .orElse(new Missed(found + " replicas were streaming"));
   }
 
   private StepResult silentLeader(NodeName leader) {
     String detail = leader + " held the leader key, but its server did not answer";
-    return resolver.isKnownDown(leader) ? new Missed(detail) : new Unknown(detail + " in time");
+    return resolver.isKnownDown(leader)
+        ? new Missed(detail, leader)
+        : new Unknown(detail + " in time", leader);
   }
 
   /**
@@ -91,10 +94,10 @@ record Expectations(RunContext run, TargetResolver resolver) {
       return KEY_NOT_READ;
     }
     Optional<NodeName> candidate = silent.stream().filter(cannotTakeOver.negate()).findFirst();
+    NodeName named = candidate.orElse(silent.getFirst());
     return expected == Holder.ANOTHER_NODE && candidate.isEmpty()
         ? new Missed("no other node reported to be the leader")
-        : new Unknown(
-            candidate.orElse(silent.getFirst()) + " did not report whether it is the leader");
+        : new Unknown(named + " did not report whether it is the leader", named);
   }
 
   private boolean cannotTakeOver(NodeName node) {
@@ -120,7 +123,7 @@ record Expectations(RunContext run, TargetResolver resolver) {
           StepResult result =
               run.leaders()
                   .leaderLastAffected()
-                  .map(earlier -> observed(!earlier.equals(leader), held))
+                  .map(earlier -> observed(!earlier.equals(leader), held, leader))
                   .orElse(NO_EARLIER_LEADER);
           // The leader key of a node that has just died stays in the store until its lease expires.
           yield result.isMet() && !cluster.answered() ? silentLeader(leader) : result;
@@ -128,10 +131,10 @@ record Expectations(RunContext run, TargetResolver resolver) {
         case THE_SAME_NODE ->
             run.leaders()
                 .leaderAtLatestStart()
-                .map(earlier -> observed(earlier.equals(leader), held))
+                .map(earlier -> observed(earlier.equals(leader), held, leader))
                 .orElse(NO_EARLIER_LEADER);
-        case NOBODY -> new Missed(held);
-        case TARGET -> observed(named.contains(leader), held);
+        case NOBODY -> new Missed(held, leader);
+        case TARGET -> observed(named.contains(leader), held, leader);
       };
     };
   }

@@ -100,8 +100,7 @@ final class Masking {
     return switch (event) {
       case Event.StepStarted e ->
           new Event.StepStarted(e.atNs(), e.index(), of(e.text()), e.verb());
-      case Event.StepEnded e ->
-          new Event.StepEnded(e.atNs(), e.index(), e.done(), of(e.words()), e.unknown());
+      case Event.StepEnded e -> e.with(of(e.words()), e.nodes());
       case Event.FaultMarked e -> e.with(of(e.words()), e.reason());
       case Event.ConnectionTest e -> e.with(of(e.words()), e.beyondLimit());
       case Event.ApplicationCall e ->

@@ -17,9 +17,11 @@ import dev.ordeal.world.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -59,6 +61,9 @@ final class Settling {
   /** How the proxies differ from the baseline. */
   private List<String> differences = List.of();
 
+  /** The nodes that the failed checks were about. */
+  private final Set<NodeName> concerned = new LinkedHashSet<>();
+
   private Moment lastUnsettled;
 
   Settling(RunContext run, TargetResolver resolver, boolean writesAreExpected) {
@@ -85,8 +90,8 @@ final class Settling {
     String detail = " within " + DurationText.of(limit) + ": " + missedCounts();
     // With the missing answers the environment might have passed enough checks.
     return steady + unanswered >= Math.min(STEADY_CHECKS, checks) && unanswered > 0
-        ? new Unknown("could not confirm that the cluster settled" + detail)
-        : new Missed("not settled" + detail);
+        ? new Unknown("could not confirm that the cluster settled" + detail, List.copyOf(concerned))
+        : new Missed("not settled" + detail, List.copyOf(concerned));
   }
 
   private boolean isSteady(Waiting waiting) {
@@ -96,14 +101,16 @@ final class Settling {
         steady++;
         waiting.detail(String.join("; ", differences));
       }
-      case Missed(String detail) -> {
+      case Missed(String detail, var nodes) -> {
+        concerned.addAll(nodes);
         steady = 0;
         unanswered = 0;
         lastUnsettled = run.world().monotonic();
         missed.merge(detail, 1, Integer::sum);
         waiting.detail(detail);
       }
-      case Unknown(String detail) -> {
+      case Unknown(String detail, var nodes) -> {
+        concerned.addAll(nodes);
         unanswered++;
         missed.merge(detail, 1, Integer::sum);
         waiting.detail(detail);
@@ -136,7 +143,7 @@ final class Settling {
     return switch (members) {
       case StepResult.Met _ -> new Missed(NO_WRITES);
       case Missed missing -> missing;
-      case Unknown(String detail) -> new Missed(detail + ", and " + NO_WRITES);
+      case Unknown(String detail, var nodes) -> new Missed(detail + ", and " + NO_WRITES, nodes);
     };
   }
 
@@ -148,11 +155,9 @@ final class Settling {
         return new Unknown("the leader key cannot be read from the store");
       }
       Optional<NodeName> running = silent.stream().filter(node -> !isDown(node)).findFirst();
-      String detail =
-          "no node reports to be the leader, and "
-              + running.orElse(silent.getFirst())
-              + " is silent";
-      return running.isEmpty() ? new Missed(detail) : new Unknown(detail);
+      NodeName named = running.orElse(silent.getFirst());
+      String detail = "no node reports to be the leader, and " + named + " is silent";
+      return running.isEmpty() ? new Missed(detail, named) : new Unknown(detail, named);
     }
     if (cluster.leader().isEmpty()) {
       return new Missed("no node holds the leader key");
@@ -160,7 +165,9 @@ final class Settling {
     NodeName leader = cluster.leader().get();
     if (!cluster.answered()) {
       String detail = leader + " holds the leader key, but its server does not answer";
-      return resolver.isKnownDown(leader) ? new Missed(detail) : new Unknown(detail + " in time");
+      return resolver.isKnownDown(leader)
+          ? new Missed(detail, leader)
+          : new Unknown(detail + " in time", leader);
     }
     List<NodeName> others = plan().nodes().stream().filter(node -> !node.equals(leader)).toList();
     List<NodeName> silent = cluster.unknown().standbys();
@@ -169,8 +176,8 @@ final class Settling {
     for (NodeName node : rest) {
       if (!isArchiveFed(node)) {
         return silent.isEmpty()
-            ? new Missed(node + " does not stream from " + leader)
-            : new Unknown("the server of " + silent.getFirst() + unconfirmed());
+            ? new Missed(node + " does not stream from " + leader, node, leader)
+            : new Unknown("the server of " + silent.getFirst() + unconfirmed(), silent.getFirst());
       }
     }
     for (NodeName node : rest) {
@@ -225,11 +232,11 @@ final class Settling {
       return view.reach() == Reach.REFUSED ? new Missed(detail) : new Unknown(detail);
     }
     if (!view.up(Event.PRIMARY).contains(leader)) {
-      return new Missed("the proxy does not route writes to " + leader);
+      return new Missed("the proxy does not route writes to " + leader, leader);
     }
     for (NodeName node : plan().takesReads() ? others : List.<NodeName>of()) {
       if (plan().agent().takesReads(node) && !view.up(Event.REPLICAS).contains(node)) {
-        return new Missed("the proxy does not route reads to " + node);
+        return new Missed("the proxy does not route reads to " + node, node);
       }
     }
     return StepResult.met();

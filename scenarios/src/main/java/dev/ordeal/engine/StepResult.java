@@ -1,19 +1,32 @@
 package dev.ordeal.engine;
 
 import dev.ordeal.evidence.Event;
+import dev.ordeal.names.NodeName;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Whether the state that a step waits for was observed. */
+/**
+ * Whether the state that a step waits for was observed. A result that is not met has the nodes that
+ * its detail is about.
+ */
 sealed interface StepResult {
   /** The state was observed, or the step waits for none. */
   record Met() implements StepResult {}
 
   /** Another state was observed, which {@code detail} describes. */
-  record Missed(String detail) implements StepResult {}
+  record Missed(String detail, List<NodeName> nodes) implements StepResult {
+    Missed(String detail, NodeName... nodes) {
+      this(detail, List.of(nodes));
+    }
+  }
 
   /** The state could not be observed; {@code detail} names which answer is missing. */
-  record Unknown(String detail) implements StepResult {}
+  record Unknown(String detail, List<NodeName> nodes) implements StepResult {
+    Unknown(String detail, NodeName... nodes) {
+      this(detail, List.of(nodes));
+    }
+  }
 
   static StepResult met() {
     return new Met();
@@ -27,8 +40,8 @@ sealed interface StepResult {
   default StepResult withDetail(UnaryOperator<String> change) {
     return switch (this) {
       case Met met -> met;
-      case Missed(String detail) -> new Missed(change.apply(detail));
-      case Unknown(String detail) -> new Unknown(change.apply(detail));
+      case Missed(String detail, var nodes) -> new Missed(change.apply(detail), nodes);
+      case Unknown(String detail, var nodes) -> new Unknown(change.apply(detail), nodes);
     };
   }
 
@@ -36,9 +49,14 @@ sealed interface StepResult {
   default Event.StepEnded event(long atNs, int index) {
     return switch (this) {
       case Met _ -> new Event.StepEnded(atNs, index, true, "");
-      case Missed(String detail) -> new Event.StepEnded(atNs, index, false, detail);
-      case Unknown(String detail) ->
-          new Event.StepEnded(atNs, index, false, detail, Optional.of(true));
+      case Missed(String detail, var nodes) ->
+          new Event.StepEnded(atNs, index, false, detail, Optional.empty(), names(nodes));
+      case Unknown(String detail, var nodes) ->
+          new Event.StepEnded(atNs, index, false, detail, Optional.of(true), names(nodes));
     };
+  }
+
+  private static Optional<List<String>> names(List<NodeName> nodes) {
+    return Optional.of(nodes.stream().map(NodeName::value).toList());
   }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The steps of {@code observe}: Ordeal only watches while the operator causes the faults. */
 record Watching(RunContext run, Scenario scenario) {
@@ -52,27 +53,26 @@ record Watching(RunContext run, Scenario scenario) {
       return new StepResult.Missed("no write succeeded within " + limit);
     }
     Probes probes = run.environment().probes();
-    List<String> primaries = new ArrayList<>();
-    List<String> unknown = new ArrayList<>();
+    List<NodeName> primaries = new ArrayList<>();
+    List<NodeName> unknown = new ArrayList<>();
     for (NodeName node : scenario.plan().nodes()) {
       if (probes.canSee(Sensor.SERVER, node)) {
         Probes.ServerView server = probes.server(node, Duration.ofSeconds(1));
         if (server.role().equals(Optional.of(Role.PRIMARY))) {
-          primaries.add(node.value());
+          primaries.add(node);
         } else if (server.role().isEmpty() && server.reach() != Reach.REFUSED) {
-          unknown.add(node.value());
+          unknown.add(node);
         }
       }
     }
     if (primaries.size() > 1) {
       return new StepResult.Missed(
-          "%s were still primaries after %s".formatted(String.join(" and ", primaries), limit));
+          "%s were still primaries after %s".formatted(names(primaries), limit), primaries);
     }
     return unknown.isEmpty()
         ? StepResult.met()
         : new StepResult.Unknown(
-            "the role of %s was still unknown after %s"
-                .formatted(String.join(" and ", unknown), limit));
+            "the role of %s was still unknown after %s".formatted(names(unknown), limit), unknown);
   }
 
   /**
@@ -84,5 +84,9 @@ record Watching(RunContext run, Scenario scenario) {
         .record(
             new Event.FaultMarked(
                 run.nowNs(), 1, FaultSpan.OBSERVATION, List.of(), mark, "the operator", ""));
+  }
+
+  private static String names(List<NodeName> nodes) {
+    return nodes.stream().map(NodeName::value).collect(Collectors.joining(" and "));
   }
 }

@@ -68,7 +68,9 @@ final class ExpectationsTest {
     assertThat(
             Expectations.unknownLeader(
                 Holder.ANOTHER_NODE, List.of(off, new NodeName("busy")), off::equals))
-        .isEqualTo(new StepResult.Unknown("busy did not report whether it is the leader"));
+        .isEqualTo(
+            new StepResult.Unknown(
+                "busy did not report whether it is the leader", new NodeName("busy")));
   }
 
   @Test

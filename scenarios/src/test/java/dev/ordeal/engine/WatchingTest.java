@@ -50,7 +50,9 @@ class WatchingTest {
   @EnumSource(names = {"SILENT", "FAILED"})
   void a_server_that_does_not_tell_its_role_may_be_a_second_primary(Reach reach) {
     assertThat(settle(PRIMARY, view(reach, Optional.empty()), REPLICA))
-        .isEqualTo(new StepResult.Unknown("the role of node2 was still unknown after 1 s"));
+        .isEqualTo(
+            new StepResult.Unknown(
+                "the role of node2 was still unknown after 1 s", new NodeName("node2")));
   }
 
   @Test
@@ -61,7 +63,11 @@ class WatchingTest {
   @Test
   void two_primaries_are_reported_beside_a_silent_server() {
     assertThat(settle(PRIMARY, SILENT, PRIMARY))
-        .isEqualTo(new StepResult.Missed("node1 and node3 were still primaries after 1 s"));
+        .isEqualTo(
+            new StepResult.Missed(
+                "node1 and node3 were still primaries after 1 s",
+                new NodeName("node1"),
+                new NodeName("node3")));
   }
 
   @Test

@@ -172,14 +172,14 @@ record TimelineData(
 
   /**
    * The witnesses of all verdicts with {@code outcome}. Those of an inconclusive verdict count only
-   * if its explanation names them; the others are not gaps.
+   * if its explanation is about them; the others are not gaps.
    */
   private static List<Violation> witnesses(List<Verdict> verdicts, Outcome outcome) {
     return verdicts.stream()
         .filter(verdict -> verdict.outcome() == outcome)
         .flatMap(verdict ->
             verdict.witnesses().stream()
-                .filter(each -> outcome == Outcome.FAIL || verdict.words().contains(each.words()))
+                .filter(each -> outcome == Outcome.FAIL || each.isCited())
                 .map(witness -> violation(verdict.promise(), witness)))
         .limit(MOST_VIOLATIONS)
         .toList();
