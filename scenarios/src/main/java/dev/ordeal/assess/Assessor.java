@@ -14,6 +14,7 @@ import dev.ordeal.assess.input.PatchedCopy;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.assess.input.Subject;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.drill.Drill;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -138,11 +139,13 @@ public final class Assessor {
 
   /**
    * @param scratch a private folder for the changed copies of the user's files
+   * @param drill for the cluster as it is, if that already runs
    */
-  public Assessment run(Path scratch) throws IOException {
+  public Assessment run(Path scratch, Optional<Drill> drill) throws IOException {
     progress.stage(results.isEmpty() ? "The cluster as it is" : "The cluster as it is, continued");
     asIs.run(
         results,
+        drill,
         progress,
         () -> {
           diagnose();
@@ -253,7 +256,7 @@ public final class Assessor {
       }
     }
     try {
-      series.run(into, progress, () -> save(false));
+      series.run(into, Optional.empty(), progress, () -> save(false));
     } catch (EnvironmentFailed e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }

@@ -8,6 +8,7 @@ import dev.ordeal.assess.failures.Timings;
 import dev.ordeal.assess.input.PatchedCopy;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.drill.Drill;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.DeliberateLoss;
@@ -89,13 +90,17 @@ final class FailureSeries {
    *
    * @throws EnvironmentFailed if one cannot be run
    */
-  void run(List<FailureResult> results, Assessor.Progress progress, Runnable save) {
+  void run(
+      List<FailureResult> results,
+      Optional<Drill> drill,
+      Assessor.Progress progress,
+      Runnable save) {
     List<StandardFailure> open = new ArrayList<>(sets.keySet());
     results.forEach(result -> open.remove(result.failure()));
     // HAProxy can keep dead sessions, which would distort the next failure.
     Reuse reuse =
         scenarios.plan().offers(Capability.RUNNING_CLUSTER) ? Reuse.CONTAINERS : Reuse.NOTHING;
-    try (var series = new TrialSeries(folder, request.seed(), reuse)) {
+    try (var series = new TrialSeries(folder, request.seed(), reuse, drill)) {
       IntConsumer next =
           _ -> {
             double secondsLeft = open.stream().mapToDouble(scenarios::duration).sum();

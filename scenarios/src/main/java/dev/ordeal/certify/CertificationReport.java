@@ -11,7 +11,7 @@ import dev.ordeal.certificate.Tested;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
-import dev.ordeal.environment.plan.ExistingPlan;
+import dev.ordeal.environment.plan.RunningCluster;
 import dev.ordeal.promises.Promises;
 import dev.ordeal.trials.Reuse;
 import java.nio.file.Path;
@@ -193,7 +193,7 @@ public final class CertificationReport {
     sentences.add(
         plan.world().equals("simulated")
             ? "Real servers: PostgreSQL, the store, the proxy, network and disks were simulated."
-            : plan.world().equals(ExistingPlan.WORLD)
+            : plan.world().equals(RunningCluster.WORLD)
                 ? "Other clients, and their drivers and timeouts."
                 : ofContainers);
     return sentences;

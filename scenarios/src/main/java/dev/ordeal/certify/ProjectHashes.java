@@ -3,9 +3,6 @@ package dev.ordeal.certify;
 import dev.ordeal.certificate.FileKind;
 import dev.ordeal.certificate.TestedFile;
 import dev.ordeal.certificate.TestedSetup;
-import dev.ordeal.environment.compose.ComposeFailed;
-import dev.ordeal.environment.compose.ComposeFiles;
-import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.evidence.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,15 +27,6 @@ public final class ProjectHashes {
   /**
    * @param path the compose file, as a certificate names files
    */
-  static TestedFile of(ComposePlan compose, String path) {
-    var project = compose.project();
-    try {
-      return of(ComposeFiles.of(project, project.read().root()), compose.file(), path);
-    } catch (ComposeFailed e) {
-      throw new IllegalStateException(compose.file() + ": " + e.getMessage(), e);
-    }
-  }
-
   static TestedFile of(Collection<Path> files, Path composeFile, String path) {
     Path folder = composeFile.toAbsolutePath().normalize().resolveSibling("");
     String hashes =

@@ -7,7 +7,7 @@ import dev.ordeal.certificate.FileKind;
 import dev.ordeal.certificate.TestedFile;
 import dev.ordeal.certificate.TestedSetup;
 import dev.ordeal.environment.configuration.ImportedProxy;
-import dev.ordeal.environment.plan.ComposePlan;
+import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
@@ -20,6 +20,7 @@ import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioFiles;
 import dev.ordeal.language.ScenarioSecrets;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.Position;
@@ -67,7 +68,7 @@ final class TestedFiles {
    */
   private interface PublishedPlan {
     @JsonIgnore
-    Optional<ComposePlan> compose();
+    EnvironmentKind kind();
 
     @JsonIgnore
     Images images();
@@ -122,7 +123,10 @@ final class TestedFiles {
               ScenarioSecrets.removedFrom(set.scenario().text())));
       Stream.of(environment(set), settings(set))
           .flatMap(Optional::stream)
-          .map(file -> set.scenario().plan().existing().isPresent() ? withoutCommands(file) : file)
+          .map(file ->
+              set.scenario().plan().kind().allowedFaults().isPresent()
+                  ? withoutCommands(file)
+                  : file)
           .filter(file -> !files.contains(file))
           .forEach(files::add);
       var configuration =
@@ -133,8 +137,9 @@ final class TestedFiles {
       files.add(configuration);
       set.scenario()
           .plan()
-          .compose()
-          .map(compose -> ProjectHashes.of(compose, path(compose.file())))
+          .kind()
+          .projectFiles()
+          .map(project -> ProjectHashes.of(project.all(), project.main(), path(project.main())))
           .filter(hashes -> !files.contains(hashes))
           .ifPresent(files::add);
     }
@@ -154,9 +159,13 @@ final class TestedFiles {
         environment.kind(), environment.path(), KeptPasswords.removedFrom(environment.text()));
   }
 
-  /** The plan as a certificate has it. {@code proxy} is a released field: the first proxy. */
+  /**
+   * The plan as a certificate has it. {@code existing} and {@code proxy}, the first proxy, are
+   * released fields.
+   */
   static String json(EnvironmentPlan plan) {
     ObjectNode json = JSON.valueToTree(plan);
+    json.putPOJO("existing", plan.offers(Capability.RUNNING_CLUSTER) ? plan.kind() : null);
     plan.route().proxies().stream().findFirst().ifPresent(proxy -> json.putPOJO("proxy", proxy));
     if (plan.store().kind() != StoreKind.DEFAULT) {
       json.withObjectProperty("store").putPOJO("timers", plan.store().timers());
@@ -193,7 +202,7 @@ final class TestedFiles {
     var library = EnvironmentLibrary.besideFile(set.file());
     String name = set.scenario().basedOn();
     return library
-        .sourceWithSettings(name)
+        .sourceWithSettings(name, set.scenario().plan())
         .filter(text -> !library.source(name).equals(Optional.of(text)))
         .map(text ->
             TestedFile.of(

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** The steps of {@code observe}: Ordeal only watches while the operator causes the faults. */
 record Watching(RunContext run, Scenario scenario) {
   static boolean is(Scenario scenario) {
-    return scenario.plan().existing().filter(cluster -> cluster.cluster().isEmpty()).isPresent();
+    return scenario.plan().kind().observeArguments().isPresent();
   }
 
   /** An interruption is the regular end. */

@@ -1,7 +1,7 @@
 package dev.ordeal.explore;
 
 import dev.ordeal.checks.Verdict;
-import dev.ordeal.environment.plan.EnvironmentKind;
+import dev.ordeal.environment.plan.Capabilities;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
@@ -164,8 +164,7 @@ public final class Exploration {
         plan.offers(Capability.MANAGED_SETTINGS)
             ? DraftEnvironment.simulated(name.value(), Optional.empty()).plan()
             : plan;
-    if (!Applicability.decide(
-            name.position(), needs, explored, EnvironmentKind.SIMULATED, List.of())
+    if (!Applicability.decide(name.position(), needs, explored, Capabilities.SIMULATED, List.of())
         .permits(problems)) {
       return false;
     }

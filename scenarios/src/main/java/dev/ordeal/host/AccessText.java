@@ -4,7 +4,6 @@ import static dev.ordeal.terminal.TextTable.text;
 
 import com.google.common.net.HostAndPort;
 import dev.ordeal.environment.plan.ClientRoute;
-import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Access;
 import dev.ordeal.environment.running.Access.Endpoint;
@@ -85,7 +84,7 @@ final class AccessText {
     String database =
         new Sessions.Entry.Primary()
             .database(plan)
-            .or(() -> plan.compose().flatMap(ComposePlan::database))
+            .or(() -> plan.kind().database())
             .orElse("postgres");
     String options =
         plan.route() instanceof ClientRoute.Direct ? "?target_session_attrs=read-write" : "";

@@ -81,6 +81,7 @@ public final class ScenarioTests implements AutoCloseable {
   private final Optional<Application.Starter> application;
   private final EngineHost engineHost;
   private final StartNotes notes;
+  private final Drafts drafts;
 
   /** Uses seed 1 and does nothing with the results. */
   public ScenarioTests(Path runs) {
@@ -108,6 +109,7 @@ public final class ScenarioTests implements AutoCloseable {
     inSimulation = false;
     application = Optional.empty();
     this.engineHost = engineHost;
+    drafts = new Drafts();
     notes = new StartNotes(note -> System.err.println("ordeal: " + note));
   }
 
@@ -125,6 +127,7 @@ public final class ScenarioTests implements AutoCloseable {
     series = others.series;
     engineHost = others.engineHost;
     notes = others.notes;
+    drafts = others.drafts;
     this.environment = environment;
     this.agent = agent;
     this.store = store;
@@ -236,7 +239,8 @@ public final class ScenarioTests implements AutoCloseable {
     Optional<Scenario> scenario =
         isDraft
             ? ScenarioReader.read(file, problems)
-            : Drafts.observing(this::observe, () -> read(file, problems))
+            : drafts
+                .observing(this::observe, () -> read(file, problems))
                 .flatMap(read -> AgentChoice.under(agent, read, problems))
                 .flatMap(read -> StoreChoice.on(store, read, problems));
     if (scenario.isEmpty()
@@ -298,7 +302,8 @@ public final class ScenarioTests implements AutoCloseable {
   private Optional<EnvironmentPlan> chosenPlan() {
     var problems = new Problems();
     return environment.map(file ->
-        Drafts.observing(this::observe, () -> Drafts.read(Path.of(file), problems))
+        drafts
+            .observing(this::observe, () -> Drafts.read(Path.of(file), problems))
             .orElseThrow(() -> new AssertionError(problems.inOrder().getFirst().toString())));
   }
 

@@ -1,7 +1,7 @@
 package dev.ordeal.language;
 
+import dev.ordeal.environment.plan.Capabilities;
 import dev.ordeal.environment.plan.DynamicConfiguration;
-import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.promises.Promises;
@@ -56,7 +56,7 @@ public record Applicability(
       List.of(Capability.SIMULATION, Capability.NO_LOCAL_OVERRIDE);
 
   public static Applicability of(Scenario scenario, boolean simulated) {
-    EnvironmentKind kind = simulated ? EnvironmentKind.SIMULATED : scenario.plan().kind();
+    Capabilities kind = simulated ? Capabilities.SIMULATED : scenario.plan().kind().capabilities();
     return decide(
         scenario.position(), scenario.needs(), scenario.plan(), kind, ModelGap.of(scenario, kind));
   }
@@ -64,14 +64,14 @@ public record Applicability(
   /** While a file is read, in which the world is not known yet. */
   static Applicability of(Position place, List<Need> needs, EnvironmentPlan plan) {
     var known = needs.stream().filter(need -> !OF_WORLD.contains(need.capability())).toList();
-    return decide(place, known, plan, plan.kind(), List.of());
+    return decide(place, known, plan, plan.kind().capabilities(), List.of());
   }
 
   public static Applicability decide(
       Position place,
       List<Need> needs,
       EnvironmentPlan plan,
-      EnvironmentKind kind,
+      Capabilities kind,
       List<ModelGap> gaps) {
     for (Capability part : PARTS) {
       if (plan.offers(part) && !kind.supports(part)) {

@@ -44,8 +44,7 @@ public final class DefaultPromises {
       List<Check> own,
       List<String> expected) {
     List<Check> defaults = new ArrayList<>();
-    if (!allowed.contains(Harm.SPLIT_BRAIN)
-        && plan.existing().filter(cluster -> cluster.members().isEmpty()).isEmpty()) {
+    if (!allowed.contains(Harm.SPLIT_BRAIN) && plan.kind().knowsNodes()) {
       defaults.add(ONE_PRIMARY);
     }
     if (!allowed.contains(Harm.LOST_WRITES) && isEverSynchronous(plan, steps)) {

@@ -3,7 +3,7 @@ package dev.ordeal.language;
 import dev.ordeal.environment.Component;
 import dev.ordeal.environment.fault.DrillPermission;
 import dev.ordeal.environment.plan.DrillFault;
-import dev.ordeal.environment.plan.ExistingPlan;
+import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
@@ -42,10 +42,10 @@ public final class DrillSteps {
   }
 
   /** Reports a step that is refused, and returns whether it is. */
-  static boolean refuses(Step step, ExistingPlan plan, Problems problems) {
+  static boolean refuses(Step step, EnvironmentKind.AllowedFaults allowed, Problems problems) {
     StepAction action = step.action();
     Optional<DrillFault> fault = fault(action);
-    if (fault.equals(Optional.of(DrillFault.ISOLATE)) && plan.routesToMember()) {
+    if (fault.equals(Optional.of(DrillFault.ISOLATE)) && allowed.routesToMember()) {
       problems.add(
           step.position(),
           "`isolate` would not affect clients that use the members' own addresses",
@@ -55,7 +55,7 @@ public final class DrillSteps {
     if (!(action instanceof StepAction.Injection
             || action instanceof StepAction.Request
             || action instanceof StepAction.RunCommand)
-        || fault.filter(plan.allowed()::contains).isPresent()) {
+        || fault.filter(allowed.faults()::contains).isPresent()) {
       return false;
     }
     problems.add(
@@ -67,7 +67,7 @@ public final class DrillSteps {
                     + step.text().split("[ :]", 2)[0]
                     + "` is refused on a cluster that already runs"),
         fault.isPresent()
-            ? "switch it on under `existing.faults`"
+            ? "switch it on under `" + allowed.key() + "`"
             : "use an environment in containers");
     return true;
   }

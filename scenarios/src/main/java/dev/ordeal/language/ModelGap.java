@@ -3,7 +3,7 @@ package dev.ordeal.language;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.configuration.ProxyModel.Unsimulated;
-import dev.ordeal.environment.plan.EnvironmentKind;
+import dev.ordeal.environment.plan.Capabilities;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyOptions;
 import dev.ordeal.environment.plan.ProxyPlan;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param sessions the number of concurrent sessions from which it has an effect
  */
 public record ModelGap(Capability component, String setting, int sessions) {
-  static List<ModelGap> of(Scenario scenario, EnvironmentKind kind) {
+  static List<ModelGap> of(Scenario scenario, Capabilities kind) {
     List<ConfiguredSetting> settings = ConfiguredSetting.of(scenario);
     List<ModelGap> gaps = new ArrayList<>();
     if (UnsyncedWrites.matter(scenario)) {

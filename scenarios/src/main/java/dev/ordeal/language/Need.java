@@ -5,7 +5,7 @@ import dev.ordeal.checks.ReadsDistributed;
 import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
-import dev.ordeal.environment.plan.EnvironmentKind;
+import dev.ordeal.environment.plan.Capabilities;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.language.StepAction.Expectation.LeaderIs;
 import dev.ordeal.names.NodeName;
@@ -159,7 +159,7 @@ public record Need(Position place, String word, Capability capability, String no
   }
 
   /** Empty if it is met. */
-  Optional<Problem> lackIn(EnvironmentPlan plan, EnvironmentKind kind) {
+  Optional<Problem> lackIn(EnvironmentPlan plan, Capabilities kind) {
     if (kind.offers(capability, plan)
         && (node.isEmpty()
             || plan.agent().kindOf(new NodeName(node)) == AgentPlan.Kind.REFERENCE)) {
@@ -168,7 +168,7 @@ public record Need(Position place, String word, Capability capability, String no
     String subject = word.isEmpty() ? "this scenario" : "`" + word + "`";
     String need = subject + " needs " + capability.text() + (node.isEmpty() ? "" : " on " + node);
     return Optional.of(
-        kind.supports(capability) || !EnvironmentKind.BUILT.supports(capability)
+        kind.supports(capability) || !Capabilities.BUILT.supports(capability)
             ? new Problem(place, need, capability.hint())
             : kind.refusal(place, word.isEmpty() ? need + ", which" : subject));
   }

@@ -50,7 +50,7 @@ public final class StepReader {
       problems.add(written.key("after"), "`after` is only supported in scenarios", "remove it");
     }
     var needs = new StepRules(Optional.of(plan), before, problems).check(step.get(), written);
-    Applicability.decide(step.get().position(), needs, plan, plan.kind(), List.of())
+    Applicability.decide(step.get().position(), needs, plan, plan.kind().capabilities(), List.of())
         .permits(problems);
     if (problems.size() > found) {
       return Optional.empty();

@@ -43,8 +43,8 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
 
   /** Checks a step that follows {@code before}. */
   List<Need> check(Step step, WrittenStep written) {
-    if (plan.flatMap(EnvironmentPlan::existing)
-        .filter(cluster -> DrillSteps.refuses(step, cluster, problems))
+    if (plan.flatMap(found -> found.kind().allowedFaults())
+        .filter(allowed -> DrillSteps.refuses(step, allowed, problems))
         .isPresent()) {
       return List.of();
     }

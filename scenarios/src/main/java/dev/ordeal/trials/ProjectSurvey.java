@@ -3,8 +3,6 @@ package dev.ordeal.trials;
 import dev.ordeal.adopt.Adoption;
 import dev.ordeal.adopt.ObservedEnvironment;
 import dev.ordeal.containers.compose.SurveyCopy;
-import dev.ordeal.environment.compose.ComposeProject;
-import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.live.discovery.Survey;
 import dev.ordeal.world.World;
@@ -20,10 +18,8 @@ import java.util.Optional;
  */
 public final class ProjectSurvey implements AutoCloseable {
   private final Path file;
-  private final ComposeProject project;
   private final Optional<LocatedNode> written;
   private final SurveyCopy copy;
-  private final ComposePlan.Logins logins;
   private final World world;
 
   /**
@@ -32,12 +28,9 @@ public final class ProjectSurvey implements AutoCloseable {
    * @param draft what {@code text} declares
    */
   public ProjectSurvey(Path file, String text, EnvironmentPlan draft, World world) {
-    ComposePlan compose = draft.compose().orElseThrow();
     this.file = file;
-    project = compose.project();
     written = LocatedYaml.read(file.toString(), text, new Problems());
-    logins = compose.logins();
-    copy = new SurveyCopy(project, logins, draft.diskMegabytes());
+    copy = new SurveyCopy(draft);
     this.world = world;
   }
 
@@ -47,9 +40,9 @@ public final class ProjectSurvey implements AutoCloseable {
    * @throws dev.ordeal.environment.UnsupportedProject when the project cannot be judged
    */
   public Adoption observe() {
-    var survey = new Survey(copy.start(Survey.LIMIT), logins, world);
+    var survey = new Survey(copy.start(Survey.LIMIT), copy.logins(), world);
     return ObservedEnvironment.of(
-        survey.observe(), project, file.toAbsolutePath().resolveSibling(""), written);
+        survey.observe(), copy.project(), file.toAbsolutePath().resolveSibling(""), written);
   }
 
   @Override

@@ -2,7 +2,7 @@ package dev.ordeal.trials;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
-import dev.ordeal.environment.plan.ExistingPlan;
+import dev.ordeal.environment.plan.RunningCluster;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
@@ -31,20 +31,14 @@ public final class RepeatCommand {
   /** The command for the run in {@code folder}, by the copy of the scenario there. */
   public static String of(RunDescription run, Path folder) {
     Path scenario = folder.resolve(run.scenarioFile());
-    Optional<ExistingPlan> observed =
+    Optional<List<String>> observed =
         Optional.of(run)
-            .filter(_ -> run.world().equals(ExistingPlan.WORLD))
+            .filter(_ -> run.world().equals(RunningCluster.WORLD))
             .flatMap(_ -> EnvironmentReader.read(kept(run, scenario), new Problems()))
-            .flatMap(EnvironmentPlan::existing)
-            .filter(plan -> plan.cluster().isEmpty());
+            .flatMap(plan -> plan.kind().observeArguments());
     if (observed.isPresent()) {
-      List<String> arguments =
-          new ArrayList<>(List.of("observe", observed.get().writes().toString()));
-      observed
-          .get()
-          .members()
-          .values()
-          .forEach(member -> arguments.add("--node=" + member.postgresql()));
+      List<String> arguments = new ArrayList<>(List.of("observe"));
+      arguments.addAll(observed.get());
       rto(scenario).ifPresent(limit -> arguments.add("--rto=" + limit));
       return ShellCommand.of(arguments);
     }

@@ -6,7 +6,6 @@ import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EffectiveSettings.AgentTimes;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.environment.plan.FastFailoverSetting;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.running.Environment;
@@ -55,7 +54,7 @@ final class RunDescriptions {
         scenario.incident().orElse(""),
         plan.name(),
         simulated ? "reference" : plan.agent().word(),
-        simulated ? Simulation.WORLD : realWorld(plan),
+        simulated ? Simulation.WORLD : plan.kind().world(),
         seed,
         world.wallClock().truncatedTo(ChronoUnit.MILLIS).toString(),
         plain(plan.nodes()),
@@ -139,9 +138,5 @@ final class RunDescriptions {
 
   private static List<String> plain(List<NodeName> names) {
     return names.stream().map(NodeName::value).toList();
-  }
-
-  static String realWorld(EnvironmentPlan plan) {
-    return plan.offers(Capability.RUNNING_CLUSTER) ? ExistingPlan.WORLD : "containers";
   }
 }

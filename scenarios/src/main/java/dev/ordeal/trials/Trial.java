@@ -78,7 +78,7 @@ public final class Trial {
    */
   private void keepEnvironmentFile() {
     EnvironmentLibrary.besideFile(file)
-        .sourceWithSettings(scenario.basedOn())
+        .sourceWithSettings(scenario.basedOn(), scenario.plan())
         .map(KeptPasswords::removedFrom)
         .ifPresent(text -> {
           Path kept = KeptEnvironment.file(folder, description);

@@ -6,10 +6,10 @@ import dev.ordeal.engine.ScenarioEngine;
 import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.drill.Drill;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.live.existing.Drill;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.safety.ObservedFact;
 import dev.ordeal.safety.RunSafety;
@@ -33,29 +33,49 @@ public final class TrialSeries implements AutoCloseable {
   private final Reuse reuse;
   private final boolean writesPages;
   private final EnvironmentPool pool;
+  private final Optional<Drill> confirmed;
+
+  /** That of the latest trial. */
   private Optional<Drill> drill = Optional.empty();
+
   private @Nullable Trial current;
   private volatile boolean isInterrupted;
   private volatile boolean isEndRequested;
 
   /**
+   * A series that refuses clusters which already run.
+   *
    * @param runs the parent of the run folders
    */
   public TrialSeries(Path runs, long seed, Reuse reuse) {
-    this(runs, seed, reuse, true);
+    this(runs, seed, reuse, Optional.empty());
   }
 
-  private TrialSeries(Path runs, long seed, Reuse reuse, boolean writesPages) {
+  /** A series that may disturb the cluster of {@code drill}. */
+  public TrialSeries(Path runs, long seed, Reuse reuse, Optional<Drill> drill) {
+    this(runs, seed, reuse, drill, true);
+  }
+
+  private TrialSeries(
+      Path runs, long seed, Reuse reuse, Optional<Drill> confirmed, boolean writesPages) {
+    this.confirmed = confirmed;
     this.runs = runs;
     this.reuse = reuse;
     this.writesPages = writesPages;
     World world = JavaErrors.ofThisProcess().world(seed);
-    this.pool = new EnvironmentPool(world, reuse, plan -> Environments.of(plan, world));
+    this.pool =
+        new EnvironmentPool(
+            world,
+            reuse,
+            plan ->
+                confirmed
+                    .flatMap(each -> each.environment(plan, world))
+                    .orElseGet(() -> Environments.of(plan, world)));
   }
 
   /** The same without the pages of the runs, for runs of which most are not kept. */
-  public static TrialSeries withoutPages(Path runs, long seed, Reuse reuse) {
-    return new TrialSeries(runs, seed, reuse, false);
+  public static TrialSeries withoutPages(Path runs, long seed, Reuse reuse, Optional<Drill> drill) {
+    return new TrialSeries(runs, seed, reuse, drill, false);
   }
 
   /**
@@ -112,7 +132,7 @@ public final class TrialSeries implements AutoCloseable {
       Path folder,
       List<Consumer<Event>> listeners,
       UnaryOperator<ScenarioEngine.Preparation> extension) {
-    drill = Drill.of(set.scenario().plan());
+    drill = confirmed.filter(each -> each.permits(set.scenario().plan()));
     try {
       if (set.delays().isPresent()) {
         return judge(Simulation.record(set, seed, folder, listeners));

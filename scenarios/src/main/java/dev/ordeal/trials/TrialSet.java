@@ -98,6 +98,6 @@ public record TrialSet(
 
   /** As results name it. */
   public String world() {
-    return delays.isPresent() ? Simulation.WORLD : RunDescriptions.realWorld(scenario.plan());
+    return delays.isPresent() ? Simulation.WORLD : scenario.plan().kind().world();
   }
 }

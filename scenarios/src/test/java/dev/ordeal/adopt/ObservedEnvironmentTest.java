@@ -101,7 +101,7 @@ class ObservedEnvironmentTest {
     members.addAll(store);
     members.addAll(gateways);
     members.addAll(route.through());
-    assertThat(plan.compose().orElseThrow().members().values())
+    assertThat(ComposePlan.of(plan).members().values())
         .as(text)
         .containsExactlyInAnyOrderElementsOf(
             members.stream().map(ObservedEnvironmentTest::planned).toList());
@@ -249,8 +249,8 @@ class ObservedEnvironmentTest {
     EnvironmentPlan plan = readBack(ONE_PROXY);
 
     assertThat(plan.diskMegabytes()).isEqualTo(2048);
-    assertThat(plan.compose().orElseThrow().draft()).isFalse();
-    assertThat(plan.compose().orElseThrow().logins().workload().orElseThrow().password())
+    assertThat(ComposePlan.of(plan).draft()).isFalse();
+    assertThat(ComposePlan.of(plan).logins().workload().orElseThrow().password())
         .isEqualTo("a,b} \"c\"");
     assertThat(adoption(ONE_PROXY).summary().toString()).doesNotContain("a,b}");
   }
@@ -264,8 +264,7 @@ class ObservedEnvironmentTest {
     EnvironmentPlan plan = readBack(ONE_PROXY);
 
     assertThat(plan.store().kind()).isEqualTo(StoreKind.CONSUL);
-    assertThat(plan.compose().orElseThrow().storeGateways())
-        .containsExactly(new NodeName("agent-1"));
+    assertThat(ComposePlan.of(plan).storeGateways()).containsExactly(new NodeName("agent-1"));
     assertThat(adoption(ONE_PROXY).summary().toString())
         .contains("9300 (peers), 8301 (gossip), 8500 (clients), 8302, 8600");
   }
@@ -288,7 +287,7 @@ class ObservedEnvironmentTest {
   void what_runs_leave_out_is_kept_in_the_file() throws IOException {
     untested = List.of("client connections to the virtual address", "the proxy or pooler in `a`");
 
-    assertThat(readBack(ONE_PROXY).compose().orElseThrow().untested()).isEqualTo(untested);
+    assertThat(ComposePlan.of(readBack(ONE_PROXY)).untested()).isEqualTo(untested);
   }
 
   @Test
@@ -298,7 +297,7 @@ class ObservedEnvironmentTest {
 
     EnvironmentPlan plan = EnvironmentReader.read(file, problems).orElseThrow();
 
-    ComposePlan compose = plan.compose().orElseThrow();
+    ComposePlan compose = ComposePlan.of(plan);
     assertThat(problems.inOrder()).isEmpty();
     assertThat(compose.members().values())
         .containsExactly(

@@ -82,7 +82,8 @@ class CertificationRunTest {
   }
 
   private FinishedTrial simulate(TrialSet each, long seed) {
-    try (var series = TrialSeries.withoutPages(state.evidence(), seed, Reuse.CONTAINERS)) {
+    try (var series =
+        TrialSeries.withoutPages(state.evidence(), seed, Reuse.CONTAINERS, Optional.empty())) {
       return series.attempt(each, seed, List.of());
     }
   }

@@ -3,6 +3,7 @@ package dev.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.compose.ComposeProject;
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.ComposePlan.DatabaseLogin;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.terminal.ExitCode;
@@ -109,7 +110,7 @@ class AdoptIT {
     var plan = EnvironmentReader.read(environment, problems);
 
     assertThat(problems.inOrder()).isEmpty();
-    assertThat(plan.orElseThrow().compose().orElseThrow().logins().superuser())
+    assertThat(ComposePlan.of(plan.orElseThrow()).logins().superuser())
         .contains(new DatabaseLogin("postgres", "postgres", "pa$word"));
   }
 
@@ -127,7 +128,7 @@ class AdoptIT {
                     + " } }")
                 .formatted(reference));
     return EnvironmentReader.read(environment, problems)
-        .map(plan -> plan.compose().orElseThrow().logins().workload().orElseThrow().password());
+        .map(plan -> ComposePlan.of(plan).logins().workload().orElseThrow().password());
   }
 
   @Test

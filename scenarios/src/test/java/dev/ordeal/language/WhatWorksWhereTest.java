@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
-import dev.ordeal.environment.plan.EnvironmentKind;
+import dev.ordeal.environment.plan.Capabilities;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.promises.Capability;
@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,13 +98,14 @@ class WhatWorksWhereTest {
                       .filter(each ->
                           !bare.offers(each)
                               || each == Capability.READ_PORT
-                              || !EnvironmentKind.SIMULATED.supports(each))
+                              || !Capabilities.SIMULATED.supports(each))
                       .map(Capability::text)
                       .collect(Collectors.joining("; ", "| ", " |")));
           // Drills have their own table, since the environment file decides.
-          for (EnvironmentKind kind : EnumSet.complementOf(EnumSet.of(EnvironmentKind.EXISTING))) {
+          for (Capabilities kind :
+              List.of(Capabilities.BUILT, copy.kind().capabilities(), Capabilities.SIMULATED)) {
             EnvironmentPlan plan =
-                kind == copy.kind()
+                kind.equals(copy.kind().capabilities())
                     ? (capabilities.contains(Capability.VIRTUAL_ADDRESS) ? copyWithAddress : copy)
                     : capabilities.contains(Capability.BLOCK_STORAGE)
                             || capabilities.contains(Capability.VIRTUAL_ADDRESS)
@@ -114,7 +114,7 @@ class WhatWorksWhereTest {
             var decided = Applicability.decide(PLACE, needs, plan, kind, List.of());
             boolean runs = decided.decision() == Applicability.Decision.RUN;
             assertThat(runs)
-                .as(word + " on " + kind)
+                .as(word + " " + kind.unsupported())
                 .isEqualTo(capabilities.stream().allMatch(kind::supports));
             row.append(runs ? " yes |" : " no |");
           }

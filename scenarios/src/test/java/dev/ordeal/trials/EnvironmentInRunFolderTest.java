@@ -2,6 +2,7 @@ package dev.ordeal.trials;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.language.Scenario;
@@ -93,7 +94,7 @@ class EnvironmentInRunFolderTest {
     Path kept = beginRun(released.toString()).resolve("environments/environment.yaml");
 
     var original = scenario(folder.resolve("own.yaml")).plan();
-    var compose = original.compose().orElseThrow();
+    var compose = ComposePlan.of(original);
     assertThat(compose.logins().workload().orElseThrow().password()).isEqualTo("made-up-owner");
     assertThat(compose.members()).containsOnlyKeys("east", "west", "store", "door");
     assertThat(compose.keyPrefix()).contains("/service/shop/");

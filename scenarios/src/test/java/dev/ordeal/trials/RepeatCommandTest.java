@@ -2,6 +2,7 @@ package dev.ordeal.trials;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
@@ -76,7 +77,7 @@ class RepeatCommandTest {
   /** Not the copy in the run folder, beside which there is no compose file. */
   @Test
   void that_file_is_used_when_the_run_is_repeated() {
-    assertThat(read().plan().compose().orElseThrow().file())
+    assertThat(ComposePlan.of(read().plan()).file())
         .isEqualTo(environment.resolveSibling("docker-compose.yml"));
   }
 

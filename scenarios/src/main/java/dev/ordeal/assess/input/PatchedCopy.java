@@ -2,6 +2,7 @@ package dev.ordeal.assess.input;
 
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.ImportedFiles;
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.world.AtomicFile;
@@ -31,7 +32,7 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
     if (plan.offers(Capability.MANAGED_SETTINGS)) {
       return Optional.empty();
     }
-    if (!plan.offers(Capability.COMPOSE_PROJECT)) {
+    if (!(plan.kind() instanceof ComposePlan compose)) {
       return Optional.of("Ordeal does not change a cluster that already runs");
     }
     if (patch.elsewhere.stream().anyMatch(setting -> setting.place() == Setting.Place.TOPOLOGY)) {
@@ -40,7 +41,7 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
     boolean changesProxy =
         patch.settings.stream().anyMatch(setting -> setting.place() == Setting.Place.HAPROXY);
     return Optional.of("the project does not mount a complete haproxy.cfg")
-        .filter(_ -> changesProxy && mounts(patch, patch.files).isEmpty());
+        .filter(_ -> changesProxy && mounts(compose, patch, patch.files).isEmpty());
   }
 
   /**
@@ -58,15 +59,12 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
     ObjectNode keys =
         subject.isDerived() ? new DerivedEnvironment(copies, folder).keys : movable(subject);
     ObjectNode dynamic = keys.objectNode();
-    if (subject.composePlan().isPresent()) {
+    if (subject.plan().kind() instanceof ComposePlan compose) {
       ArrayNode files = keys.withObjectProperty("compose").putArray("file");
-      subject
-          .composePlan()
-          .get()
-          .files()
-          .forEach(file -> files.add(file.toAbsolutePath().toString()));
+      compose.files().forEach(file -> files.add(file.toAbsolutePath().toString()));
       files.add(
-          AtomicFile.save(folder.resolve("override.yaml"), "services: " + mounts(patch, copies))
+          AtomicFile.save(
+                  folder.resolve("override.yaml"), "services: " + mounts(compose, patch, copies))
               .toString());
       patch.settings.stream()
           .filter(each -> each.place() == Setting.Place.DYNAMIC)
@@ -102,20 +100,18 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
               ((ObjectNode) parent)
                   .put("file", file.resolveSibling(parent.path("file").asString()).toString()));
     }
-    subject
-        .composePlan()
-        .filter(compose -> !compose.variableFiles().isEmpty())
-        .ifPresent(compose -> {
-          ArrayNode files = keys.withObjectProperty("compose").putArray("variables");
-          compose.variableFiles().forEach(each -> files.add(each.toAbsolutePath().toString()));
-        });
+    if (subject.plan().kind() instanceof ComposePlan compose
+        && !compose.variableFiles().isEmpty()) {
+      ArrayNode files = keys.withObjectProperty("compose").putArray("variables");
+      compose.variableFiles().forEach(each -> files.add(each.toAbsolutePath().toString()));
+    }
     return keys;
   }
 
   /** The services of a Compose file that mounts each changed haproxy.cfg over the original. */
-  private static ObjectNode mounts(Patch patch, List<UserFile> copies) {
+  private static ObjectNode mounts(ComposePlan compose, Patch patch, List<UserFile> copies) {
     ObjectNode services = JsonMapper.shared().createObjectNode();
-    JsonNode model = Subject.model(patch.subject.composePlan().orElseThrow().project());
+    JsonNode model = compose.model();
     for (UserFile file : UserFile.ofKind(patch.files, Kind.HAPROXY)) {
       model
           .path("services")

@@ -1,16 +1,12 @@
 package dev.ordeal.assess.input;
 
 import dev.ordeal.assess.input.UserFile.Kind;
-import dev.ordeal.environment.UnsupportedProject;
-import dev.ordeal.environment.compose.ComposeFailed;
-import dev.ordeal.environment.compose.ComposeFiles;
-import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.configuration.HaproxyCheck;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniModes;
-import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.DynamicConfiguration;
+import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.evidence.Sha256;
@@ -25,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,8 +60,9 @@ public record Subject(
     return Drafts.read(file.path(), problems)
         .map(plan -> {
           Stream<Path> named =
-              plan.compose()
-                  .map(compose -> filesOf(compose.project()).stream())
+              plan.kind()
+                  .projectFiles()
+                  .map(project -> project.all().stream())
                   .orElseGet(() ->
                       Stream.of("agent.", "proxy.")
                           .map(group -> file.json(group + ImportedFiles.KEY))
@@ -80,18 +76,6 @@ public record Subject(
               .forEach(files::add);
           return new Subject(file.path(), plan, files, List.of(), problems.notes());
         });
-  }
-
-  private static SortedSet<Path> filesOf(ComposeProject project) {
-    return ComposeFiles.of(project, model(project));
-  }
-
-  static JsonNode model(ComposeProject project) {
-    try {
-      return project.read().root();
-    } catch (ComposeFailed e) {
-      throw new UnsupportedProject(project.file() + ": " + e.getMessage());
-    }
   }
 
   static String yaml(JsonNode keys) {
@@ -113,7 +97,7 @@ public record Subject(
     var all = new StringBuilder();
     files.forEach(file -> all.append(file.text()));
     for (Path file :
-        plan.compose().map(compose -> filesOf(compose.project())).orElseGet(TreeSet::new)) {
+        plan.kind().projectFiles().map(EnvironmentKind.ProjectFiles::all).orElseGet(TreeSet::new)) {
       all.append(Sha256.of(file));
     }
     return Sha256.of(
@@ -184,9 +168,5 @@ public record Subject(
         .flatMap(UserFile::connectionLimits)
         .flatMap(word -> word.number().stream())
         .min(Integer::compare);
-  }
-
-  Optional<ComposePlan> composePlan() {
-    return plan.compose();
   }
 }

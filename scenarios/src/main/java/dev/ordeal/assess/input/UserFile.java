@@ -5,6 +5,7 @@ import dev.ordeal.environment.configuration.HaproxyFile.Section;
 import dev.ordeal.environment.configuration.HaproxyRoles;
 import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniYaml;
+import dev.ordeal.environment.plan.ClusterForms;
 import dev.ordeal.yaml.JsonWriter;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
@@ -52,10 +53,8 @@ public record UserFile(Path path, String text, Kind kind) {
     if (Pattern.compile("(?m)^(services|include):").matcher(text).find()) {
       return Optional.of(Kind.COMPOSE);
     }
-    if (hasAny(
-        root,
-        List.of(
-            "nodes", "agent", "store", "proxy", "compose", "replication", "route", "existing"))) {
+    if (hasAny(root, List.of("nodes", "agent", "store", "proxy", "compose", "replication", "route"))
+        || hasAny(root, ClusterForms.keys())) {
       return Optional.of(Kind.ENVIRONMENT);
     }
     List<String> lines = text.lines().toList();

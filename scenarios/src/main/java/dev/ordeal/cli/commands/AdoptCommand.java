@@ -213,7 +213,8 @@ public final class AdoptCommand extends Subcommand {
             .filter(Files::isRegularFile)
             .flatMap(file -> TextFile.read(file, ignored));
     Optional<ComposePlan> earlier =
-        text.flatMap(each -> read(target, each, ignored)).flatMap(EnvironmentPlan::compose);
+        text.flatMap(each -> read(target, each, ignored))
+            .map(plan -> plan.kind() instanceof ComposePlan copy ? copy : null);
     boolean isOwnDraft =
         start && earlier.filter(plan -> plan.draft() && plan.project().equals(project)).isPresent();
     if (!isOwnDraft && Files.exists(target) && !(force && Files.isRegularFile(target))) {

@@ -151,7 +151,7 @@ public final class AssessCommand extends Subcommand {
     printer.out().println("folder: " + folder);
     try (session;
         var scratch = new ScratchFolder()) {
-      return report(assessor.run(scratch.path()), earlier, folder, printer);
+      return report(assessor.run(scratch.path(), session.drill()), earlier, folder, printer);
     } catch (CancellationException interrupted) {
       return ExitCode.COULD_NOT_RUN;
     }

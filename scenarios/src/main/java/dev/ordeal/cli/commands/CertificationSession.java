@@ -9,7 +9,8 @@ import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.StoredTrial;
 import dev.ordeal.cli.output.CertificationPrinter;
 import dev.ordeal.cli.output.TrialLines;
-import dev.ordeal.environment.plan.ExistingPlan;
+import dev.ordeal.environment.drill.Drill;
+import dev.ordeal.environment.plan.RunningCluster;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.trials.Reuse;
 import dev.ordeal.trials.TrialSeries;
@@ -59,7 +60,7 @@ final class CertificationSession {
    *
    * @return false if it was interrupted
    */
-  boolean runTrials() {
+  boolean runTrials(Optional<Drill> drill) {
     printer.printPlan();
     if (needed.isEmpty()) {
       return true;
@@ -74,7 +75,10 @@ final class CertificationSession {
     }
     var series =
         TrialSeries.withoutPages(
-            state.evidence(), state.plan().firstSeed(), Reuse.of(state.plan().hasSameCluster()));
+            state.evidence(),
+            state.plan().firstSeed(),
+            Reuse.of(state.plan().hasSameCluster()),
+            drill);
     Runnable requestEnd =
         () -> {
           series.requestEnd();
@@ -83,7 +87,9 @@ final class CertificationSession {
         };
     try (var _ =
             SignalHandler.install(
-                state.plan().world().equals(ExistingPlan.WORLD) ? () -> cutOff(series) : requestEnd,
+                state.plan().world().equals(RunningCluster.WORLD)
+                    ? () -> cutOff(series)
+                    : requestEnd,
                 () -> abandon(series));
         series) {
       var lines = new TrialLines(out, needed.size());

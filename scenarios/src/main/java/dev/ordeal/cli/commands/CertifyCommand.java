@@ -177,7 +177,7 @@ public final class CertifyCommand extends Subcommand {
         part.get().of() == 1 ? Optional.of(SigningKey.at(key)) : Optional.empty();
     PrintWriter out = out();
     notes.forEach(out::println);
-    try (var _ =
+    try (var session =
             new DrillSession(
                 drill, environmentOptions.environment(), sets, plan.trials(), target, out);
         var state =
@@ -188,7 +188,8 @@ public final class CertifyCommand extends Subcommand {
       if (signingKey.isPresent()) {
         attempts.begin(state.plan());
       }
-      boolean isComplete = new CertificationSession(state, sets, clocks, out).runTrials();
+      boolean isComplete =
+          new CertificationSession(state, sets, clocks, out).runTrials(session.drill());
       var progress = new CertificationProgress(state.plan(), state.trials());
       if (!isComplete) {
         return progress.result() == Certification.Result.REFUTED

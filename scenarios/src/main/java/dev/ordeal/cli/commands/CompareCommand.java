@@ -10,6 +10,7 @@ import dev.ordeal.trials.TrialSet;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,9 +55,9 @@ public final class CompareCommand extends Subcommand {
     PrintWriter out = resultFiles.textOut(spec.commandLine());
     var order = TrialOrder.interleaved(sets, first, options.count(), block);
     Path folder = options.folder("compare", first);
-    List<FinishedTrial> all = order.run(first, folder, options, out);
+    List<FinishedTrial> all = order.run(first, folder, options, Optional.empty(), out);
     new ComparisonPrinter(out).print(all, folder);
     resultFiles.write(all, options.skipped(), order.trials().size(), spec.commandLine());
-    return order.exitCode(all, options.skipped());
+    return order.exitCode(all, options.skipped(), Optional.empty());
   }
 }

@@ -6,16 +6,15 @@ import dev.ordeal.certificate.SigningKey;
 import dev.ordeal.cli.options.DrillOptions;
 import dev.ordeal.cli.results.JudgedRun;
 import dev.ordeal.environment.UnsupportedProject;
-import dev.ordeal.environment.plan.DrillCommands;
+import dev.ordeal.environment.drill.Drill;
+import dev.ordeal.environment.drill.DrillTarget;
 import dev.ordeal.environment.plan.DrillFault;
-import dev.ordeal.environment.plan.EnvironmentReader;
-import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.DeliberateLoss;
 import dev.ordeal.language.DrillSteps;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
-import dev.ordeal.live.existing.Drill;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.TerminalText;
@@ -23,7 +22,6 @@ import dev.ordeal.trials.OrdealVersion;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.AtomicFile;
-import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -46,6 +44,7 @@ import java.util.stream.Collectors;
 final class DrillSession implements AutoCloseable {
   private final Runnable atEnd;
   private final PrintWriter out;
+  private final Optional<Drill> confirmed;
 
   /**
    * @param named the environment file that the command line names
@@ -66,6 +65,7 @@ final class DrillSession implements AutoCloseable {
         throw new UnsupportedProject(
             "--confirm: this environment is not a cluster that already runs; name its file");
       }
+      confirmed = Optional.empty();
       atEnd = () -> {};
       return;
     }
@@ -77,26 +77,27 @@ final class DrillSession implements AutoCloseable {
                 new UnsupportedProject(
                     "a drill takes its commands only from the command line; name one environment"
                         + " file with --environment"));
-    ExistingPlan plan = planIn(file);
-    DrillCommands commands = commandsIn(file);
-    if (!sets.stream()
-        .allMatch(set -> set.scenario().plan().existing().equals(Optional.of(plan)))) {
+    DrillTarget target = DrillTarget.read(file);
+    if (!sets.stream().allMatch(set -> set.scenario().plan().kind().equals(target.cluster()))) {
       throw new UnsupportedProject("a drill has only one environment; name only " + file);
     }
     if (sets.stream().anyMatch(set -> set.scenario().firstLeader().isPresent())) {
       throw new UnsupportedProject(
           "`first-leader` is refused on a cluster that already runs; use a step `switchover`");
     }
-    String cluster = plan.cluster().orElseThrow();
-    printPlan(plan, commands, sets, count);
+    String cluster = target.name();
+    List<DrillFault> faults =
+        sets.stream().flatMap(set -> DrillSteps.faults(set.scenario()).stream()).toList();
+    printPlan(target, faults, sets, count);
     for (TrialSet set : sets) {
-      if (DeliberateLoss.isIn(set.scenario()) && !options.lossConfirmed().equals(plan.cluster())) {
+      if (DeliberateLoss.isIn(set.scenario())
+          && !options.lossConfirmed().equals(Optional.of(cluster))) {
         throw new UnsupportedProject(
             "nothing was changed; `%s` is built to lose commits of your own clients; to accept that, add --confirm %2$s --confirm-data-loss %2$s"
                 .formatted(set.name(), cluster));
       }
     }
-    if (!options.confirmed().equals(plan.cluster())) {
+    if (!options.confirmed().equals(Optional.of(cluster))) {
       throw new UnsupportedProject(
           "%snothing was changed; to run this drill, add --confirm %s"
               .formatted(
@@ -106,15 +107,16 @@ final class DrillSession implements AutoCloseable {
                       .orElse(""),
                   cluster));
     }
-    requireChecks(file, plan, commands, sets);
+    target.requireChecks(faults);
     Optional<SigningKey> key = options.key();
-    var drill = new Drill(plan, commands);
+    Drill drill = target.lock();
     List<String> left = drill.left();
     if (!left.isEmpty()) {
       drill.close();
       throw new UnsupportedProject("an earlier drill has left " + howToUndo(left, file));
     }
     drill.confirm();
+    confirmed = Optional.of(drill);
     SignalHandler signals = SignalHandler.awaiting("", () -> drill.stop("it was interrupted"));
     atEnd =
         () -> {
@@ -130,7 +132,7 @@ final class DrillSession implements AutoCloseable {
               out.println("The drill has left " + howToUndo(drill.left(), file));
             }
             if (key.isPresent()) {
-              sign(plan, drill, folder, key.get());
+              sign(target, drill, folder, key.get());
             }
             out.flush();
           } catch (IOException e) {
@@ -139,46 +141,9 @@ final class DrillSession implements AutoCloseable {
         };
   }
 
-  /** What the checks before each fault need from the file. */
-  private static void requireChecks(
-      Path file, ExistingPlan plan, DrillCommands commands, List<TrialSet> sets) {
-    if (plan.systemIdentifier().isEmpty()) {
-      throw new UnsupportedProject(
-          file
-              + ":1:1: a drill needs `existing.system-identifier`; add the result of `select"
-              + " system_identifier from pg_control_system()`");
-    }
-    if (commands.storeHealth().isEmpty()
-        && sets.stream()
-            .flatMap(set -> DrillSteps.faults(set.scenario()).stream())
-            .anyMatch(List.of(DrillFault.POWER_OFF, DrillFault.ISOLATE)::contains)) {
-      throw new UnsupportedProject(
-          file
-              + ":1:1: `power-off` and `isolate` can take the store's quorum away; list its members"
-              + " in `existing.store-health`, or write [] if none runs on these hosts");
-    }
-  }
-
-  static ExistingPlan planIn(Path file) {
-    var problems = new Problems();
-    return EnvironmentReader.read(file, problems)
-        .orElseThrow(() -> invalid(problems))
-        .existing()
-        .filter(plan -> plan.cluster().isPresent() && !plan.members().isEmpty())
-        .orElseThrow(() ->
-            new UnsupportedProject(
-                file
-                    + ":1:1: a drill needs `existing.cluster` and `existing.members`; write the"
-                    + " file with `ordeal adopt URL`"));
-  }
-
-  static DrillCommands commandsIn(Path file) {
-    var problems = new Problems();
-    return DrillCommands.read(file, problems).orElseThrow(() -> invalid(problems));
-  }
-
-  private static UnsupportedProject invalid(Problems problems) {
-    return new UnsupportedProject(problems.inOrder().getFirst().toString());
+  /** What the runs need to disturb the cluster; empty for other environments. */
+  Optional<Drill> drill() {
+    return confirmed;
   }
 
   private static String howToUndo(List<String> left, Path file) {
@@ -186,13 +151,11 @@ final class DrillSession implements AutoCloseable {
   }
 
   private void printPlan(
-      ExistingPlan plan, DrillCommands commands, List<TrialSet> sets, int count) {
-    List<DrillFault> faults =
-        sets.stream().flatMap(set -> DrillSteps.faults(set.scenario()).stream()).toList();
+      DrillTarget target, List<DrillFault> faults, List<TrialSet> sets, int count) {
     out.printf(
         "A drill on the running cluster `%s` (%s): %s in %s.%n",
-        plan.cluster().orElseThrow(),
-        String.join(", ", plan.members().keySet()),
+        target.name(),
+        target.cluster().nodes().stream().map(NodeName::value).collect(Collectors.joining(", ")),
         TerminalText.count((long) faults.size() * count, "fault"),
         TerminalText.count((long) sets.size() * count, "run"));
     sets.forEach(set ->
@@ -218,12 +181,12 @@ final class DrillSession implements AutoCloseable {
                 fault.risk(),
                 List.of(DrillFault.SWITCHOVER, DrillFault.KILL_SERVER).contains(fault)
                     ? ""
-                    : " (ends after " + Quantity.text(commands.deadline()) + " at the latest)"));
+                    : " (ends after " + Quantity.text(target.deadline()) + " at the latest)"));
     out.flush();
   }
 
   /** Every run in the folder that has caused a fault, also an interrupted one. */
-  private void sign(ExistingPlan plan, Drill drill, Path folder, SigningKey key)
+  private void sign(DrillTarget target, Drill drill, Path folder, SigningKey key)
       throws IOException {
     List<DrillRecord.Entry> entries = new ArrayList<>();
     List<String> unreadable = new ArrayList<>();
@@ -240,14 +203,7 @@ final class DrillSession implements AutoCloseable {
       return;
     }
     entries.sort(Comparator.comparing(entry -> entry.actions().getFirst()));
-    Map<String, String> facts = new LinkedHashMap<>();
-    facts.put("identifier", plan.systemIdentifier().orElse("not recorded"));
-    facts.put(
-        "members",
-        plan.members().entrySet().stream()
-            .map(member -> member.getKey() + " at " + member.getValue().postgresql())
-            .collect(Collectors.joining(", ")));
-    facts.put("route", plan.writes().toString());
+    Map<String, String> facts = new LinkedHashMap<>(target.facts());
     facts.put("run by", System.getProperty("user.name") + ", with Ordeal " + OrdealVersion.text());
     drill.stopReason().ifPresent(reason -> facts.put("ended by", reason));
     drill.left().forEach(each -> facts.merge("not undone", each, (all, next) -> all + ", " + next));
@@ -258,7 +214,7 @@ final class DrillSession implements AutoCloseable {
                 folder.resolve(DrillRecord.FILE),
                 SignedDrillRecord.page(
                     DrillRecord.of(
-                        plan.cluster().orElseThrow(),
+                        target.name(),
                         drill.stopReason().isEmpty()
                             && unreadable.isEmpty()
                             && drill.left().isEmpty(),

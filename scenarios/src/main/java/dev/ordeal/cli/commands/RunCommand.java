@@ -115,12 +115,12 @@ public final class RunCommand extends Subcommand {
     PrintWriter textOut = resultFiles.textOut(spec.commandLine());
     var order = TrialOrder.interleaved(sets, chosenSeed, 1, 1);
     Path folder = options.folder("run", chosenSeed);
-    try (var _ =
+    try (var session =
         new DrillSession(drill, environmentOptions.environment(), sets, 1, folder, textOut)) {
-      List<FinishedTrial> all = order.run(chosenSeed, folder, options, textOut);
+      List<FinishedTrial> all = order.run(chosenSeed, folder, options, session.drill(), textOut);
       new RunsPrinter(textOut).print(all, options.skipped().size(), folder);
       resultFiles.write(all, options.skipped(), sets.size(), spec.commandLine());
-      return order.exitCode(all, options.skipped());
+      return order.exitCode(all, options.skipped(), session.drill());
     }
   }
 

@@ -19,6 +19,9 @@ abstract class Subcommand implements Callable<Integer> {
   /** One line for each mistake in the input, so that users see all of them at once. */
   final List<String> errors = new ArrayList<>();
 
+  /** Each draft is observed once per command. */
+  final Drafts drafts = new Drafts();
+
   @Spec CommandSpec spec;
 
   abstract ExitCode run() throws IOException;
@@ -31,7 +34,7 @@ abstract class Subcommand implements Callable<Integer> {
   @Override
   public final Integer call() throws IOException {
     try {
-      return (startsContainers() ? Drafts.observing(Surveys.ofDrafts(err()), this::run) : run())
+      return (startsContainers() ? drafts.observing(Surveys.ofDrafts(err()), this::run) : run())
           .number();
     } catch (UnsupportedProject e) {
       err().println(TerminalText.note(String.valueOf(e.getMessage())));

@@ -6,8 +6,8 @@ import dev.ordeal.cli.output.TrialLines;
 import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.drill.Drill;
 import dev.ordeal.evidence.Event;
-import dev.ordeal.live.existing.Drill;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.TerminalText;
@@ -56,7 +56,8 @@ record TrialOrder(List<NextTrial> trials) {
   }
 
   /** Runs all trials, or those before an interruption, and writes their results. */
-  List<FinishedTrial> run(long first, Path folder, TrialOptions options, PrintWriter out) {
+  List<FinishedTrial> run(
+      long first, Path folder, TrialOptions options, Optional<Drill> drill, PrintWriter out) {
     options.notes().forEach(out::println);
     out.println(
         TerminalText.count(trials.size(), "trial")
@@ -67,7 +68,7 @@ record TrialOrder(List<NextTrial> trials) {
     List<FinishedTrial> all = new ArrayList<>();
     var lines = new TrialLines(out, trials.size());
     var times = new PhaseTimes();
-    var series = new TrialSeries(folder, first, Reuse.of(options.isSameCluster()));
+    var series = new TrialSeries(folder, first, Reuse.of(options.isSameCluster()), drill);
     try (var _ = SignalHandler.install(series::interrupt, series::close);
         series) {
       try {
@@ -111,15 +112,12 @@ record TrialOrder(List<NextTrial> trials) {
    *
    * @param skipped the scenarios that do not apply, and so were not judged
    */
-  ExitCode exitCode(List<FinishedTrial> all, List<SkippedScenario> skipped) {
+  ExitCode exitCode(List<FinishedTrial> all, List<SkippedScenario> skipped, Optional<Drill> drill) {
     Optional<ExitCode> worst = worstOutcome(all);
     if (worst.equals(Optional.of(ExitCode.BROKEN))) {
       return ExitCode.BROKEN;
     }
-    if (all.size() < trials.size()
-        && trials.stream()
-            .anyMatch(next ->
-                Drill.of(next.set().scenario().plan()).flatMap(Drill::stopReason).isPresent())) {
+    if (all.size() < trials.size() && drill.flatMap(Drill::stopReason).isPresent()) {
       return worst.isPresent() ? ExitCode.INCONCLUSIVE : ExitCode.COULD_NOT_RUN;
     }
     if (all.size() < trials.size() || all.stream().anyMatch(trial -> trial.judgement().isEmpty())) {

@@ -41,13 +41,13 @@ public final class TrialsCommand extends Subcommand {
     PrintWriter out = resultFiles.textOut(spec.commandLine());
     var order = TrialOrder.interleaved(sets, first, options.count(), options.count());
     Path folder = options.folder("trials", first);
-    try (var _ =
+    try (var session =
         new DrillSession(
             drill, sets.getFirst().environment(), sets, options.count(), folder, out)) {
-      List<FinishedTrial> all = order.run(first, folder, options, out);
+      List<FinishedTrial> all = order.run(first, folder, options, session.drill(), out);
       new TrialsPrinter(out).print(all, folder);
       resultFiles.write(all, options.skipped(), order.trials().size(), spec.commandLine());
-      return order.exitCode(all, options.skipped());
+      return order.exitCode(all, options.skipped(), session.drill());
     }
   }
 }

@@ -1,9 +1,7 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.environment.drill.DrillTarget;
 import dev.ordeal.environment.plan.DatabaseUrl;
-import dev.ordeal.environment.plan.DrillCommands;
-import dev.ordeal.environment.plan.ExistingPlan;
-import dev.ordeal.live.existing.Drill;
 import dev.ordeal.live.existing.ObservedTables;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
@@ -42,15 +40,14 @@ public final class UndoCommand extends Subcommand {
   }
 
   private ExitCode undoDrill(Path file) throws IOException {
-    ExistingPlan plan = DrillSession.planIn(file);
-    DrillCommands commands = DrillSession.commandsIn(file);
-    if (!Drill.isKnown(plan)) {
+    DrillTarget cluster = DrillTarget.read(file);
+    if (!cluster.wasDrilled()) {
       print(
           "No drill of `%s` is recorded for this user on this machine, so it is unknown what is left; run this command where the drill ran."
-              .formatted(plan.cluster().orElseThrow()));
+              .formatted(cluster.name()));
       return ExitCode.INCONCLUSIVE;
     }
-    try (var drill = new Drill(plan, commands)) {
+    try (var drill = cluster.lock()) {
       drill.undoAll(this::print);
       drill.outputOfFailures().forEach(this::print);
       return report(drill.left().isEmpty());

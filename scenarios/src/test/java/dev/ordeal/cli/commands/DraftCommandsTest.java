@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.cli.Called;
+import dev.ordeal.cli.Ordeal;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Commands observe a draft if, and only if, they are going to start it. */
 class DraftCommandsTest {
@@ -24,15 +29,18 @@ class DraftCommandsTest {
 
   private Path draft;
 
-  /** The outcome of a survey is kept, so no command here starts a container. */
   @BeforeEach
-  void writeDraftWhoseSurveyHasFailed() throws IOException {
+  void writeDraft() throws IOException {
     Files.writeString(folder.resolve("compose.yaml"), "services: {}");
     draft =
         Files.writeString(
             folder.resolve("own.yaml"), "compose: { file: compose.yaml, draft: true }");
+  }
+
+  /** The outcome of a survey is kept, so the command starts no container. */
+  private void failSurvey(Drafts drafts) {
     assertThatThrownBy(() ->
-            Drafts.observing(
+            drafts.observing(
                 (_, _, _) -> {
                   throw new UnsupportedProject(REASON);
                 },
@@ -50,7 +58,15 @@ class DraftCommandsTest {
         steps: [{ wait: 1s }]
         promises: { leaders-at-once: { at-most: 1 } }
         """);
-    return Called.with(line.replace("@", folder + "/").split(" ", -1));
+    String[] arguments = line.replace("@", folder + "/").split(" ", -1);
+    var output = new StringWriter();
+    var error = new StringWriter();
+    CommandLine ordeal =
+        Ordeal.commandLine().setOut(new PrintWriter(output)).setErr(new PrintWriter(error));
+    Subcommand command =
+        Objects.requireNonNull(ordeal.getSubcommands().get(arguments[0])).getCommand();
+    failSurvey(command.drafts);
+    return new Called(ordeal.execute(arguments), output.toString(), error.toString());
   }
 
   @ParameterizedTest

@@ -71,9 +71,13 @@ class TrialOrderTest {
   @Test
   void an_incomplete_order_could_not_run() {
     var order = TrialOrder.interleaved(List.of(reference), 1, 2, 1);
-    assertThat(order.exitCode(List.of(played(reference, 1, 1)), List.of()))
+    assertThat(order.exitCode(List.of(played(reference, 1, 1)), List.of(), Optional.empty()))
         .isEqualTo(ExitCode.COULD_NOT_RUN);
-    assertThat(order.exitCode(List.of(played(reference, 1, 1), played(reference, 2, 1)), List.of()))
+    assertThat(
+            order.exitCode(
+                List.of(played(reference, 1, 1), played(reference, 2, 1)),
+                List.of(),
+                Optional.empty()))
         .isEqualTo(ExitCode.HELD);
   }
 

@@ -15,6 +15,7 @@ import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.Kill;
 import dev.ordeal.environment.fault.PowerOff;
 import dev.ordeal.environment.fault.Slow;
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.ComposePlans;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.AppliedFault;
@@ -155,7 +156,7 @@ class PatroniDemoIT {
 
   private void original(String... command) throws Exception {
     List<String> call = new ArrayList<>(ComposeCommand.find());
-    call.addAll(List.of("--file", plan.compose().orElseThrow().file().toString()));
+    call.addAll(List.of("--file", ComposePlan.of(plan).file().toString()));
     call.addAll(List.of(command));
     Process process = new ProcessBuilder(call).inheritIO().start();
     if (process.waitFor() != 0) {

@@ -24,6 +24,7 @@ class DraftsTest {
   @TempDir Path folder;
 
   private final Problems problems = new Problems();
+  private final Drafts drafts = new Drafts();
   private int surveys;
 
   @BeforeEach
@@ -37,7 +38,7 @@ class DraftsTest {
   }
 
   private Optional<EnvironmentPlan> findObserved() {
-    return Drafts.observing(
+    return drafts.observing(
         (_, _, _) -> {
           surveys++;
           return Optional.of(OBSERVED);
@@ -51,8 +52,20 @@ class DraftsTest {
     assertThat(findObserved()).get().matches(plan -> !Drafts.isDraft(plan));
 
     assertThat(surveys).isOne();
-    assertThat(EnvironmentLibrary.beside(folder).sourceWithSettings("own.yaml")).contains(OBSERVED);
+    assertThat(
+            EnvironmentLibrary.beside(folder)
+                .sourceWithSettings("own.yaml", findObserved().orElseThrow()))
+        .contains(OBSERVED);
     assertThat(EnvironmentLibrary.beside(folder).source("own.yaml")).contains(DRAFT);
+  }
+
+  @Test
+  void what_one_command_has_observed_is_unknown_to_another() {
+    findObserved();
+
+    assertThat(new Drafts().observing((_, _, _) -> Optional.empty(), this::find))
+        .get()
+        .matches(Drafts::isDraft);
   }
 
   @Test
@@ -71,7 +84,7 @@ class DraftsTest {
 
   @Test
   void a_draft_that_one_observer_left_is_observed_by_the_next() {
-    assertThat(Drafts.observing((_, _, _) -> Optional.empty(), this::find))
+    assertThat(drafts.observing((_, _, _) -> Optional.empty(), this::find))
         .get()
         .matches(Drafts::isDraft);
 
@@ -108,7 +121,7 @@ class DraftsTest {
           throw new UnsupportedProject("no primary");
         };
 
-    assertThatThrownBy(() -> Drafts.observing(refusing, this::find)).hasMessage("no primary");
+    assertThatThrownBy(() -> drafts.observing(refusing, this::find)).hasMessage("no primary");
     assertThatThrownBy(this::findObserved).hasMessage("no primary");
     assertThat(surveys).isZero();
   }

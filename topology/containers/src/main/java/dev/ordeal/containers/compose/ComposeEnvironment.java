@@ -73,7 +73,7 @@ public final class ComposeEnvironment extends AbstractContainerEnvironment<CopyC
    */
   public ComposeEnvironment(EnvironmentPlan plan, World world) {
     super(plan, world, START_LIMIT);
-    this.compose = plan.compose().orElseThrow();
+    this.compose = ComposePlan.of(plan);
     if (compose.draft()) {
       throw new UnsupportedProject(
           "could not start `%s`: it is a draft; complete it with `ordeal adopt --start`"

@@ -2,6 +2,7 @@ package dev.ordeal.containers.compose;
 
 import dev.ordeal.containers.inspection.Inspector;
 import dev.ordeal.environment.compose.Dependencies;
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
 import java.util.ArrayList;
@@ -75,8 +76,8 @@ final class CopiedProject {
                 plan.diskMegabytes(),
                 service -> settings.engine().declaredVolumes(images.of(service)),
                 settings.engine()::hasVolume,
-                plan.compose().orElseThrow().project().folder()));
-    this.names = new CopyNames(settings.id(), plan.compose().orElseThrow(), allowed);
+                ComposePlan.of(plan).project().folder()));
+    this.names = new CopyNames(settings.id(), ComposePlan.of(plan), allowed);
     this.helpers = new HelperServices(allowed, settings, names, addresses, volumes);
   }
 

@@ -58,7 +58,7 @@ final class CopyAddresses implements Addresses {
    */
   CopyAddresses(EnvironmentPlan plan, JsonNode model, SortedMap<String, Ipv4Range> ranges) {
     this.plan = plan;
-    this.compose = plan.compose().orElseThrow();
+    this.compose = ComposePlan.of(plan);
     this.dependencies = new Dependencies(model);
     this.ranges = ranges;
     ranges.forEach((network, range) -> assign(model.path("services"), network, range));

@@ -65,7 +65,7 @@ final class CopyContainers implements ContainerSet {
   CopyContainers(ContainerEngine engine, EnvironmentPlan plan, String id, Runnable checkAbandoned) {
     this.engine = engine;
     this.plan = plan;
-    this.compose = plan.compose().orElseThrow();
+    this.compose = ComposePlan.of(plan);
     this.id = id;
     services = new CopyServices(engine, compose, checkAbandoned);
     JsonNode model = services.model();

@@ -47,7 +47,9 @@ public final class CopyRequirements {
    */
   public static void check(Collection<EnvironmentPlan> plans, Problems problems) {
     plans.stream()
-        .flatMap(plan -> plan.compose().stream())
+        .map(EnvironmentPlan::kind)
+        .filter(ComposePlan.class::isInstance)
+        .map(ComposePlan.class::cast)
         .distinct()
         .forEach(compose -> check(compose, problems));
   }
@@ -127,22 +129,21 @@ public final class CopyRequirements {
    * @throws dev.ordeal.environment.EnvironmentFailed when no engine answers
    */
   public static void checkDisks(EnvironmentPlan plan, Position place, Problems problems) {
-    plan.compose()
-        .ifPresent(compose -> {
-          try {
-            JsonNode model = new AllowedProject(compose.project().read().root()).model();
-            new CopyRequirements(model, ComposePlaces.in(compose.project()), problems)
-                .checkDisks(
-                    compose.members().entrySet().stream()
-                        .filter(member -> plan.nodes().contains(new NodeName(member.getKey())))
-                        .map(member -> member.getValue().service())
-                        .toList(),
-                    place,
-                    new CopyResources(ContainerEngine.connect(), compose, model));
-          } catch (ComposeFailed e) {
-            problems.add(place, compose.file() + ": " + e.getMessage(), "");
-          }
-        });
+    if (plan.kind() instanceof ComposePlan compose) {
+      try {
+        JsonNode model = new AllowedProject(compose.project().read().root()).model();
+        new CopyRequirements(model, ComposePlaces.in(compose.project()), problems)
+            .checkDisks(
+                compose.members().entrySet().stream()
+                    .filter(member -> plan.nodes().contains(new NodeName(member.getKey())))
+                    .map(member -> member.getValue().service())
+                    .toList(),
+                place,
+                new CopyResources(ContainerEngine.connect(), compose, model));
+      } catch (ComposeFailed e) {
+        problems.add(place, compose.file() + ": " + e.getMessage(), "");
+      }
+    }
   }
 
   void checkDisks(List<String> nodes, Position place, Resources engine) {

@@ -43,7 +43,7 @@ class RunningCopy implements SurveyedServices {
   RunningCopy(EnvironmentPlan plan, CopyContainers containers) {
     ContainerEngine engine = ContainerEngine.connect();
     this.plan = plan;
-    this.compose = plan.compose().orElseThrow();
+    this.compose = ComposePlan.of(plan);
     this.containers = containers;
     states = new ServiceStates(engine, containers, containers.original());
     inspector = new Inspector(engine, containers.id(), plan.images().toxiproxy());

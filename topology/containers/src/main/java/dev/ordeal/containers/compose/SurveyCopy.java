@@ -38,6 +38,8 @@ public final class SurveyCopy implements AutoCloseable {
   /** How long {@link #close} waits for the calls that may still create containers. */
   private static final Duration ABANDON_LIMIT = Duration.ofSeconds(20);
 
+  private final ComposeProject project;
+  private final ComposePlan.Logins logins;
   private final EnvironmentPlan plan;
 
   /** Shared by everything that may create a container, so that none appears after the removal. */
@@ -48,9 +50,11 @@ public final class SurveyCopy implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * @param logins their passwords are masked in messages
+   * @param draft the plan of a copy; the passwords of its logins are masked in messages
    */
-  public SurveyCopy(ComposeProject project, ComposePlan.Logins logins, int diskMegabytes) {
+  public SurveyCopy(EnvironmentPlan draft) {
+    project = ComposePlan.of(draft).project();
+    logins = ComposePlan.of(draft).logins();
     var compose =
         new ComposePlan(
             project.files(),
@@ -71,12 +75,21 @@ public final class SurveyCopy implements AutoCloseable {
             new ClientRoute.Direct(),
             AgentPlan.usual(AgentPlan.Kind.OTHER),
             new TreeMap<>(),
-            diskMegabytes,
+            draft.diskMegabytes(),
             false,
-            Optional.of(compose),
+            compose,
             Images.configured(),
             ConnectionSecurity.NONE,
             Optional.empty());
+  }
+
+  public ComposeProject project() {
+    return project;
+  }
+
+  /** Those that the draft gives. */
+  public ComposePlan.Logins logins() {
+    return logins;
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.addresses.Ipv4Range;
 import dev.ordeal.environment.compose.AllowedProject;
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.ComposePlans;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import java.io.IOException;
@@ -35,8 +36,7 @@ class CopiedProjectTest {
   void name_the_services() {
     original.put("name", "shop");
     ObjectNode services = original.putObject("services");
-    PLAN.compose()
-        .orElseThrow()
+    ComposePlan.of(PLAN)
         .members()
         .keySet()
         .forEach(member -> services.putObject(member).put("image", member + ":1"));

@@ -56,7 +56,7 @@ class CopyAddressesTest {
 
   @Test
   void a_service_keeps_the_port_and_the_address_that_its_file_gives_it() {
-    ComposePlan compose = plan.compose().orElseThrow();
+    ComposePlan compose = ComposePlan.of(plan);
     TreeMap<String, ComposePlan.Member> members = new TreeMap<>(compose.members());
     members.put("patroni2", new ComposePlan.Member("patroni2", new TreeMap<>(Map.of(5432, 6432))));
     CopyAddresses addresses =
@@ -176,7 +176,7 @@ class CopyAddressesTest {
         plan.parameters(),
         plan.diskMegabytes(),
         false,
-        java.util.Optional.of(compose),
+        compose,
         plan.images(),
         plan.security(),
         plan.pooler());
@@ -194,7 +194,7 @@ class CopyAddressesTest {
     networks.forEach((name, cidr) -> ranges.put(name, Ipv4Range.parse(cidr)));
     var model = JsonMapper.shared().createObjectNode();
     var services = model.putObject("services");
-    for (String member : plan.compose().orElseThrow().members().keySet()) {
+    for (String member : ComposePlan.of(plan).members().keySet()) {
       services.putObject(member);
     }
     definitions.forEach(

@@ -14,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** A start ends early for a service that it needs, not for one that was meant to end. */
 class EndedServicesTest {
   private static final ComposePlan PLAN =
-      ComposePlans.demo(Path.of("docker-compose.yml")).compose().orElseThrow();
+      ComposePlan.of(ComposePlans.demo(Path.of("docker-compose.yml")));
   private static final Duration NOW = Duration.ofHours(5);
 
   private final EndedServices services =

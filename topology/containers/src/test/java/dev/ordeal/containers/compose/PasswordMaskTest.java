@@ -2,6 +2,7 @@ package dev.ordeal.containers.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.ComposePlans;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ class PasswordMaskTest {
     Files.writeString(folder.resolve("one"), "in-a-secret\n");
     var mask =
         new PasswordMask(
-            ComposePlans.demo(folder.resolve("compose.yml")).compose().orElseThrow(),
+            ComposePlan.of(ComposePlans.demo(folder.resolve("compose.yml"))),
             JsonMapper.shared().readTree(MODEL.replace("FOLDER", folder.toString())));
 
     assertThat(mask.apply(line)).isEqualTo(expected);

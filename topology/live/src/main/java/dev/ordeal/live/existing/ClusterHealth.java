@@ -2,9 +2,7 @@ package dev.ordeal.live.existing;
 
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
-import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;

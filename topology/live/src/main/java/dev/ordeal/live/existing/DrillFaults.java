@@ -33,12 +33,12 @@ final class DrillFaults implements Faults, Operations {
   private static final Duration PROBE_LIMIT = Duration.ofMillis(500);
 
   private final World world;
-  private final Drill drill;
+  private final HostDrill drill;
   private final ClusterHealth health;
   private final Operations agents;
   private int inForce;
 
-  DrillFaults(World world, Drill drill, ClusterHealth health, Operations agents) {
+  DrillFaults(World world, HostDrill drill, ClusterHealth health, Operations agents) {
     this.world = world;
     this.drill = drill;
     this.health = health;

@@ -7,7 +7,6 @@ import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.DatabaseUrl;
-import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.LinkList;
@@ -62,7 +61,7 @@ public final class ExistingEnvironment implements Environment {
 
   private final EnvironmentPlan plan;
   private final World world;
-  private final Optional<Drill> drill;
+  private final Optional<HostDrill> drill;
   private final MemberAddresses addresses;
   private final OwnTables tables;
   private final UrlRoute reads;
@@ -78,12 +77,12 @@ public final class ExistingEnvironment implements Environment {
 
   private record Started(ClusterHealth health, Sessions sessions, Optional<DrillFaults> faults) {}
 
-  private ExistingEnvironment(
-      EnvironmentPlan plan, World world, Optional<Drill> drill, DatabaseUrl writes) {
+  ExistingEnvironment(
+      EnvironmentPlan plan, World world, Optional<HostDrill> drill, DatabaseUrl writes) {
     this.plan = plan;
     this.world = world;
     this.drill = drill;
-    addresses = new MemberAddresses(plan.existing().orElseThrow(), LinkList.of(plan));
+    addresses = new MemberAddresses((ExistingPlan) plan.kind(), LinkList.of(plan));
     tables = new OwnTables(new UrlRoute(writes, OwnTables.newPrefix(drill.isPresent())));
     reads =
         addresses
@@ -92,19 +91,6 @@ public final class ExistingEnvironment implements Environment {
             .map(url -> new UrlRoute(url, tables.prefix()))
             .orElse(tables.route());
     names = new AgentNames(plan, addresses);
-  }
-
-  /**
-   * @throws UnsupportedProject unless the user has confirmed a {@link Drill}
-   */
-  public static ExistingEnvironment drilled(EnvironmentPlan plan, World world) {
-    Drill drill =
-        Drill.of(plan)
-            .orElseThrow(() ->
-                new UnsupportedProject(
-                    "`%s` is a cluster that already runs; use run, trials, assess or certify with --confirm"
-                        .formatted(plan.name())));
-    return new ExistingEnvironment(plan, world, Optional.of(drill), drill.plan.writes());
   }
 
   /**
@@ -352,7 +338,7 @@ public final class ExistingEnvironment implements Environment {
                                 Endpoint.parse(member.postgresql()),
                                 each.health.direct().database())));
     return Stream.of(
-            Drill.secretVariables().stream(),
+            HostDrill.secretVariables().stream(),
             tables.route().passwords().stream(),
             reads.passwords().stream(),
             ofNodes)

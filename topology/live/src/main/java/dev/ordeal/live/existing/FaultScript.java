@@ -1,9 +1,7 @@
 package dev.ordeal.live.existing;
 
 import dev.ordeal.environment.configuration.WrittenAddress;
-import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.DrillFault;
-import dev.ordeal.environment.plan.ExistingPlan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

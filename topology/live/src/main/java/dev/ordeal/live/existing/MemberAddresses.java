@@ -3,7 +3,6 @@ package dev.ordeal.live.existing;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
-import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.names.NodeName;

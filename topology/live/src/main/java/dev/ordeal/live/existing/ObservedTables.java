@@ -21,7 +21,8 @@ public final class ObservedTables implements AutoCloseable {
 
   ObservedTables(DatabaseUrl url) throws IOException {
     this.url = url;
-    journal = UndoJournal.open(UndoJournal.root().resolve(FOLDER + Drill.newId())).orElseThrow();
+    journal =
+        UndoJournal.open(UndoJournal.root().resolve(FOLDER + HostDrill.newId())).orElseThrow();
   }
 
   /**

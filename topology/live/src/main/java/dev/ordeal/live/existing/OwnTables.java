@@ -45,7 +45,7 @@ record OwnTables(UrlRoute route) {
   }
 
   static String newPrefix(boolean isDrill) {
-    return (isDrill ? OF_DRILL : "ordeal_watch_") + Drill.newId() + "_";
+    return (isDrill ? OF_DRILL : "ordeal_watch_") + HostDrill.newId() + "_";
   }
 
   String prefix() {

@@ -1,6 +1,5 @@
 package dev.ordeal.live.existing;
 
-import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.environment.running.Probes;
 import dev.ordeal.environment.running.RowSummary;
 import dev.ordeal.evidence.CommitResult;

@@ -3,7 +3,7 @@ package dev.ordeal.live.existing;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.AgentPlan.Kind;
 import dev.ordeal.environment.plan.EffectiveSettings.AgentTimes;
-import dev.ordeal.environment.plan.ExistingPlan.Member;
+import dev.ordeal.live.existing.ExistingPlan.Member;
 import dev.ordeal.yaml.Quantity;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,7 @@
 package dev.ordeal.live.existing;
 
 import dev.ordeal.environment.UnsupportedProject;
-import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.DrillFault;
-import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.world.AtomicFile;
 import java.io.IOException;
@@ -52,7 +50,7 @@ final class UndoJournal implements AutoCloseable {
     static Entry of(DrillCommands commands, DrillFault fault, String member, List<String> peers) {
       return new Entry(
           FORMAT,
-          Drill.newId(),
+          HostDrill.newId(),
           Optional.of(fault),
           !commands.own().containsKey(fault),
           member,

@@ -1,6 +1,6 @@
 package dev.ordeal.live.existing;
 
-import dev.ordeal.environment.plan.ExistingPlan.Member;
+import dev.ordeal.live.existing.ExistingPlan.Member;
 import dev.ordeal.live.network.Endpoint;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.ordeal.live.discovery;
 
 import dev.ordeal.environment.Link;
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.Copies;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.live.network.Addresses;
@@ -27,7 +28,7 @@ final class Declared {
                         ? link.destination()
                         : arguments[0].toString(),
                     5432));
-    return new DeclaredCluster(plan, plan.compose().orElseThrow(), addresses);
+    return new DeclaredCluster(plan, ComposePlan.of(plan), addresses);
   }
 
   static SurveyedServices admittingEveryAddress() {

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.environment.plan.DatabaseUrl;
-import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.DrillFault;
-import dev.ordeal.environment.plan.ExistingPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

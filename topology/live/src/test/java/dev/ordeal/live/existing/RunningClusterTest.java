@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.DatabaseUrl;
-import dev.ordeal.environment.plan.ExistingPlan;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.net.InetSocketAddress;

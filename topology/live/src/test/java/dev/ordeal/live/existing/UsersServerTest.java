@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.plan.ClusterForms;
 import dev.ordeal.environment.plan.DatabaseUrl;
-import dev.ordeal.environment.plan.DrillCommands;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.live.sessions.MockServer;
 import dev.ordeal.live.sessions.UrlRoute;
@@ -61,7 +61,7 @@ class UsersServerTest {
               """
                   .replace("ADDRESS", server.endpoint().toString()));
       var plan = EnvironmentReader.read(file, new Problems()).orElseThrow();
-      var cluster = plan.existing().orElseThrow();
+      var cluster = (ExistingPlan) plan.kind();
       var route = new UrlRoute(cluster.writes(), PREFIX);
       var health =
           new ClusterHealth(
@@ -71,7 +71,10 @@ class UsersServerTest {
               route.direct("shop"),
               new RouteProbes(RealWorld.of(1), new OwnTables(route)));
 
-      assertThat(health.obstacle(DrillCommands.read(file, new Problems()).orElseThrow()))
+      assertThat(
+              health.obstacle(
+                  ExistingForm.commands(
+                      file, ClusterForms.sectionOfOriginal(file, new Problems()).orElseThrow())))
           .hasValue("could not read the system identifier of db1: permission denied");
     }
   }
@@ -152,7 +155,7 @@ class UsersServerTest {
     var plan = EnvironmentReader.read(file, new Problems()).orElseThrow();
     try (var environment =
         ExistingEnvironment.observed(
-            plan, RealWorld.of(1), plan.existing().orElseThrow().writes())) {
+            plan, RealWorld.of(1), ((ExistingPlan) plan.kind()).writes())) {
       assertThat(environment.settings().agent().orElseThrow().timeToLive()).hasSeconds(5);
     } finally {
       agent.stop(0);
@@ -174,7 +177,7 @@ class UsersServerTest {
               """
                   .formatted(server.endpoint(), UNKNOWN_HOST));
       var plan = EnvironmentReader.read(file, new Problems()).orElseThrow();
-      var cluster = plan.existing().orElseThrow();
+      var cluster = (ExistingPlan) plan.kind();
       var route = new UrlRoute(cluster.writes(), PREFIX);
       var health =
           new ClusterHealth(

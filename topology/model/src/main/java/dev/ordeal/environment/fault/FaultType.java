@@ -1,6 +1,6 @@
 package dev.ordeal.environment.fault;
 
-import dev.ordeal.environment.plan.EnvironmentKind;
+import dev.ordeal.environment.plan.Capabilities;
 import dev.ordeal.promises.Capability;
 import java.util.List;
 import java.util.Optional;
@@ -159,6 +159,6 @@ public enum FaultType {
 
   /** Whether the simulation can apply it. */
   public boolean isSimulated() {
-    return EnvironmentKind.SIMULATED.supports(need());
+    return Capabilities.SIMULATED.supports(need());
   }
 }

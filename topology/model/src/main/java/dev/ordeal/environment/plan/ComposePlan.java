@@ -1,12 +1,17 @@
 package dev.ordeal.environment.plan;
 
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.compose.ComposeFailed;
+import dev.ordeal.environment.compose.ComposeFiles;
 import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The user's compose file of which an environment is a copy: its services are the members.
@@ -23,6 +28,7 @@ import java.util.TreeMap;
  * @param draft whether the environment was derived from files alone, and not observed
  * @param storeGateways the members that pass requests on to the store
  * @param untested the parts of the project that runs leave out, as noun phrases
+ * @param observedText the text from which it was read, if that has replaced a draft
  */
 public record ComposePlan(
     List<Path> files,
@@ -34,7 +40,9 @@ public record ComposePlan(
     Optional<String> database,
     boolean draft,
     List<NodeName> storeGateways,
-    List<String> untested) {
+    List<String> untested,
+    Optional<String> observedText)
+    implements EnvironmentKind {
   public ComposePlan {
     if (files.isEmpty()) {
       throw new IllegalArgumentException("a Compose project needs at least one file");
@@ -68,7 +76,8 @@ public record ComposePlan(
         database,
         draft,
         storeGateways,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** A project of one file that is no draft. */
@@ -89,6 +98,64 @@ public record ComposePlan(
         logins.workload().map(DatabaseLogin::database),
         false,
         List.of());
+  }
+
+  /** That of a plan which is known to be a copy. */
+  public static ComposePlan of(EnvironmentPlan plan) {
+    return (ComposePlan) plan.kind();
+  }
+
+  ComposePlan observedAs(String text) {
+    return new ComposePlan(
+        files,
+        profiles,
+        variableFiles,
+        members,
+        keyPrefix,
+        logins,
+        database,
+        draft,
+        storeGateways,
+        untested,
+        Optional.of(text));
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return Capabilities.COPY;
+  }
+
+  @Override
+  public boolean isConfiguredFor(Capability capability, EnvironmentPlan plan) {
+    return switch (capability) {
+      // The environment file does not show this setting, but no other agent has it.
+      case FAST_FAILOVER -> plan.offers(Capability.REFERENCE_AGENT);
+      case STORE_KEYS -> keyPrefix.isPresent();
+      default -> EnvironmentKind.super.isConfiguredFor(capability, plan);
+    };
+  }
+
+  @Override
+  public Optional<SortedMap<Integer, Integer>> ports(String member) {
+    return Optional.ofNullable(members.get(member)).map(Member::ports);
+  }
+
+  @Override
+  public Optional<ProjectFiles> projectFiles() {
+    return Optional.of(new ProjectFiles(file(), ComposeFiles.of(project(), model())));
+  }
+
+  /**
+   * The project as Compose resolves it.
+   *
+   * @throws UnsupportedProject if Compose refuses it
+   */
+  public JsonNode model() {
+    try {
+      return project().read().root();
+    } catch (ComposeFailed e) {
+      throw new UnsupportedProject(file() + ": " + e.getMessage());
+    }
   }
 
   /** The project as Compose reads it. */

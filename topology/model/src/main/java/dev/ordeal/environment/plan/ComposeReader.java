@@ -95,7 +95,8 @@ final class ComposeReader {
                 database(),
                 values.get(DRAFT, false),
                 gateways,
-                values.get(NOT_TESTED, List.of())));
+                values.get(NOT_TESTED, List.of()),
+                Optional.empty()));
   }
 
   private Optional<String> database() {

@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces drafts, the environment files with {@code compose.draft}, by what is observed in a
- * running copy of their projects. Each draft is observed once per process, when it is first read
- * within {@link #observing}. Until then it is read as it is written, which needs no engine.
+ * running copy of their projects. Each draft is observed once per instance, when it is first read
+ * within {@link #observing}. Elsewhere it is read as it is written, which needs no engine.
  */
 public final class Drafts {
-  private static final ScopedValue<Observer> OBSERVER = ScopedValue.newInstance();
+  private static final ScopedValue<Scope> SCOPE = ScopedValue.newInstance();
 
   /** The observed text of each draft, or the failure of its survey. */
-  private static final Map<Draft, Supplier<String>> OBSERVED = new ConcurrentHashMap<>();
+  private final Map<Draft, Supplier<String>> observed = new ConcurrentHashMap<>();
 
-  private Drafts() {}
+  private record Scope(Drafts drafts, Observer observer) {}
 
   /** Starts and observes a copy of a project. */
   public interface Observer {
@@ -42,14 +42,14 @@ public final class Drafts {
   }
 
   /** Calls {@code work}; the drafts that it reads in this thread are observed first. */
-  public static <T, X extends Throwable> T observing(
-      Observer observer, ScopedValue.CallableOp<T, X> work) throws X {
-    return ScopedValue.where(OBSERVER, observer).call(work);
+  public <T, X extends Throwable> T observing(Observer observer, ScopedValue.CallableOp<T, X> work)
+      throws X {
+    return ScopedValue.where(SCOPE, new Scope(this, observer)).call(work);
   }
 
   /** Whether {@code plan} has only what the files of a Compose project state. */
   public static boolean isDraft(EnvironmentPlan plan) {
-    return plan.compose().filter(ComposePlan::draft).isPresent();
+    return plan.kind() instanceof ComposePlan copy && copy.draft();
   }
 
   /**
@@ -58,26 +58,33 @@ public final class Drafts {
    */
   public static Optional<EnvironmentPlan> read(Path file, Problems problems) {
     Optional<EnvironmentPlan> written = EnvironmentReader.read(file, problems);
-    if (!OBSERVER.isBound() || written.filter(Drafts::isDraft).isEmpty()) {
-      return written;
-    }
-    return Draft.in(file)
-        .filter(draft -> problems.isEmpty() || OBSERVED.containsKey(draft))
-        .map(draft -> replacement(draft, written.get()))
-        .flatMap(text ->
-            EnvironmentReader.read(
-                EnvironmentReader.nameOf(file), file.toString(), text, problems));
+    return SCOPE.isBound() && written.filter(Drafts::isDraft).isPresent()
+        ? SCOPE.get().drafts().replaced(file, written.get(), SCOPE.get().observer(), problems)
+        : written;
   }
 
-  private static String replacement(Draft draft, EnvironmentPlan plan) {
-    Supplier<String> observed = OBSERVED.computeIfAbsent(draft, _ -> observe(draft, plan));
-    return observed == null ? draft.text() : observed.get();
+  private Optional<EnvironmentPlan> replaced(
+      Path file, EnvironmentPlan written, Observer observer, Problems problems) {
+    Optional<Draft> draft =
+        Draft.in(file).filter(each -> problems.isEmpty() || observed.containsKey(each));
+    if (draft.isEmpty()) {
+      return Optional.empty();
+    }
+    Supplier<String> survey =
+        observed.computeIfAbsent(draft.get(), each -> observe(each, written, observer));
+    if (survey == null) {
+      return Optional.of(written);
+    }
+    String text = survey.get();
+    return EnvironmentReader.read(EnvironmentReader.nameOf(file), file.toString(), text, problems)
+        .map(plan -> plan.copyOf(ComposePlan.of(plan).observedAs(text)));
   }
 
   /** Null, which is not stored, if the observer leaves the draft as it is. */
-  private static @Nullable Supplier<String> observe(Draft draft, EnvironmentPlan plan) {
+  private static @Nullable Supplier<String> observe(
+      Draft draft, EnvironmentPlan plan, Observer observer) {
     try {
-      Optional<String> text = OBSERVER.get().observe(draft.file(), draft.text(), plan);
+      Optional<String> text = observer.observe(draft.file(), draft.text(), plan);
       return text.isPresent() ? text::get : null;
     } catch (RuntimeException failure) {
       return () -> {
@@ -86,8 +93,8 @@ public final class Drafts {
     }
   }
 
-  /** The text that has replaced the draft in {@code file}, if any. */
-  static Optional<String> observedText(Path file) {
-    return Draft.in(file).map(OBSERVED::get).map(Supplier::get);
+  /** The text from which {@code plan} was read, if that has replaced a draft. */
+  static Optional<String> observedText(EnvironmentPlan plan) {
+    return plan.kind() instanceof ComposePlan copy ? copy.observedText() : Optional.empty();
   }
 }

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** The keys of environment files. */
 final class EnvironmentForm {
@@ -171,27 +172,31 @@ final class EnvironmentForm {
 
   /** An environment file. */
   static final Form FILE =
-      Form.of(
+      new Form(
           "an environment",
-          NODES,
-          REPLICATION,
-          STORE,
-          proxy(configurationFile("haproxy.cfg")),
-          RouteForm.ROUTE,
-          agent(
-              ANY_KIND,
-              configurationFile("patroni.yml, or the output of `patronictl show-config`")),
-          POSTGRESQL,
-          DISK,
-          StoragePlan.STORAGE,
-          StoragePlan.DATA,
-          ARCHIVE,
-          PoolerPlan.POOLER,
-          VirtualAddressPlan.KEY,
-          SecurityForm.SECURITY,
-          Versions.VERSIONS,
-          ComposeForm.COMPOSE,
-          ExistingForm.EXISTING);
+          Stream.<Field<?>>concat(
+                  Stream.of(
+                      NODES,
+                      REPLICATION,
+                      STORE,
+                      proxy(configurationFile("haproxy.cfg")),
+                      RouteForm.ROUTE,
+                      agent(
+                          ANY_KIND,
+                          configurationFile(
+                              "patroni.yml, or the output of `patronictl show-config`")),
+                      POSTGRESQL,
+                      DISK,
+                      StoragePlan.STORAGE,
+                      StoragePlan.DATA,
+                      ARCHIVE,
+                      PoolerPlan.POOLER,
+                      VirtualAddressPlan.KEY,
+                      SecurityForm.SECURITY,
+                      Versions.VERSIONS,
+                      ComposeForm.COMPOSE),
+                  ClusterForms.ALL.stream().map(ClusterForm::section))
+              .toList());
 
   /** Changes to an environment, within a scenario. */
   static final Form CHANGES =

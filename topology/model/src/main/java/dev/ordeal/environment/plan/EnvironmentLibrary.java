@@ -107,11 +107,10 @@ public final class EnvironmentLibrary {
 
   /**
    * The same, with the settings of the configuration files that it names in place of their names.
-   * For a draft, the text that was observed.
+   * For a draft, the text that was observed for {@code plan}.
    */
-  public Optional<String> sourceWithSettings(String name) {
-    return file(name)
-        .flatMap(Drafts::observedText)
+  public Optional<String> sourceWithSettings(String name, EnvironmentPlan plan) {
+    return Drafts.observedText(plan)
         .or(() -> source(name))
         .map(text -> ImportedFiles.expanded(file(name).orElse(Path.of(name)), text));
   }

@@ -22,8 +22,7 @@ import java.util.stream.Stream;
  * @param parameters PostgreSQL parameters beyond the defaults, as text
  * @param diskMegabytes the size of each data volume, so that {@code fill-disk} can fill it
  * @param skewableClocks whether the nodes run under libfaketime, which {@code skew} needs
- * @param compose the Compose project of which this is a copy; empty for an environment that Ordeal
- *     builds itself
+ * @param kind where the members come from, with the settings that only this kind has
  * @param pooler on each node of an environment that Ordeal builds itself
  */
 public record EnvironmentPlan(
@@ -36,13 +35,12 @@ public record EnvironmentPlan(
     SortedMap<String, String> parameters,
     int diskMegabytes,
     boolean skewableClocks,
-    Optional<ComposePlan> compose,
+    EnvironmentKind kind,
     Images images,
     ConnectionSecurity security,
     Optional<PoolerPlan> pooler,
     StoragePlan storage,
-    Optional<VirtualAddressPlan> virtualAddress,
-    Optional<ExistingPlan> existing) {
+    Optional<VirtualAddressPlan> virtualAddress) {
   public EnvironmentPlan {
     nodes = List.copyOf(nodes);
     parameters = new TreeMap<>(parameters);
@@ -59,7 +57,7 @@ public record EnvironmentPlan(
       SortedMap<String, String> parameters,
       int diskMegabytes,
       boolean skewableClocks,
-      Optional<ComposePlan> compose,
+      EnvironmentKind kind,
       Images images,
       ConnectionSecurity security,
       Optional<PoolerPlan> pooler) {
@@ -73,24 +71,16 @@ public record EnvironmentPlan(
         parameters,
         diskMegabytes,
         skewableClocks,
-        compose,
+        kind,
         images,
         security,
         pooler,
         StoragePlan.USUAL,
-        Optional.empty(),
         Optional.empty());
   }
 
-  /** What runs this plan, unless it is simulated. */
-  public EnvironmentKind kind() {
-    return existing.isPresent()
-        ? EnvironmentKind.EXISTING
-        : compose.isPresent() ? EnvironmentKind.COPY : EnvironmentKind.BUILT;
-  }
-
   public boolean offers(Capability capability) {
-    return kind().offers(capability, this);
+    return kind.capabilities().offers(capability, this);
   }
 
   /** Whether the nodes archive their WAL with Ordeal's own command. */
@@ -112,9 +102,9 @@ public record EnvironmentPlan(
         .toList();
   }
 
-  /** The services of a copy that pass requests on to the store. */
+  /** The members that pass requests on to the store. */
   public List<NodeName> storeGateways() {
-    return compose.map(ComposePlan::storeGateways).orElse(List.of());
+    return kind.storeGateways();
   }
 
   /** The member that a scenario means by {@code name}; see {@link StorePlan#meantBy}. */
@@ -136,9 +126,7 @@ public record EnvironmentPlan(
 
   /** Whether clients can reach replicas; a user's own proxy may have no port for that. */
   public boolean takesReads() {
-    return existing
-        .map(cluster -> cluster.reads().isPresent())
-        .orElseGet(() -> !readLinks().isEmpty());
+    return offers(Capability.READ_PORT);
   }
 
   /**
@@ -147,7 +135,7 @@ public record EnvironmentPlan(
    */
   public boolean readsIncludePrimary() {
     return switch (route) {
-      case ClientRoute.Direct _ -> existing.isEmpty();
+      case ClientRoute.Direct _ -> !offers(Capability.ROUTED_READS);
       case ClientRoute.Proxied proxied ->
           readsShareAPort()
               || proxied.proxies().stream()
@@ -162,8 +150,7 @@ public record EnvironmentPlan(
 
   private boolean readsShareAPort() {
     return readLinks().stream()
-        .flatMap(link -> compose.map(copy -> copy.members().get(link.destination())).stream())
-        .map(ComposePlan.Member::ports)
+        .flatMap(link -> kind.ports(link.destination()).stream())
         .anyMatch(ports ->
             Objects.equals(
                 ports.get(ServicePorts.PROXY_REPLICAS), ports.get(ServicePorts.PROXY_PRIMARY)));
@@ -171,12 +158,12 @@ public record EnvironmentPlan(
 
   /** The same plan as a copy of {@code file}. */
   EnvironmentPlan copyOf(ComposePlan file) {
-    return with(route, agent, skewableClocks, Optional.of(file), images);
+    return with(route, agent, skewableClocks, file, images);
   }
 
   /** The same plan with clocks that {@code skew} can change. */
   public EnvironmentPlan withSkewableClocks() {
-    return with(route, agent, true, compose, images);
+    return with(route, agent, true, kind, images);
   }
 
   /** The same plan for nodes whose agent may be replaced by one of {@code kinds}. */
@@ -185,12 +172,12 @@ public record EnvironmentPlan(
   }
 
   EnvironmentPlan withAgent(AgentPlan other) {
-    return with(route, other, skewableClocks, compose, images);
+    return with(route, other, skewableClocks, kind, images);
   }
 
   /** The same plan with another route for clients. */
   public EnvironmentPlan withRoute(ClientRoute other) {
-    return with(other, agent, skewableClocks, compose, images);
+    return with(other, agent, skewableClocks, kind, images);
   }
 
   /** The same plan with another store. */
@@ -205,25 +192,24 @@ public record EnvironmentPlan(
         parameters,
         diskMegabytes,
         skewableClocks,
-        compose,
+        kind,
         images,
         security,
         pooler,
         storage,
-        virtualAddress,
-        existing);
+        virtualAddress);
   }
 
   /** The same plan with other images. */
   public EnvironmentPlan withImages(Images other) {
-    return with(route, agent, skewableClocks, compose, other);
+    return with(route, agent, skewableClocks, kind, other);
   }
 
   private EnvironmentPlan with(
       ClientRoute route,
       AgentPlan agent,
       boolean skewableClocks,
-      Optional<ComposePlan> compose,
+      EnvironmentKind kind,
       Images images) {
     return new EnvironmentPlan(
         name,
@@ -235,12 +221,11 @@ public record EnvironmentPlan(
         parameters,
         diskMegabytes,
         skewableClocks,
-        compose,
+        kind,
         images,
         security,
         pooler,
         storage,
-        virtualAddress,
-        existing);
+        virtualAddress);
   }
 }

@@ -96,7 +96,7 @@ public final class EnvironmentReader {
                 FILE.readPartly(merged.root(), problems)
                     .map(values ->
                         changed(
-                            values.has(COMPOSE) || values.has(ExistingForm.EXISTING)
+                            values.has(COMPOSE) || ClusterForms.in(values).isPresent()
                                 ? defaultsOfCopy(name)
                                 : ImportedProxyPlans.importing(defaults(name), merged.proxy()),
                             values,
@@ -179,7 +179,7 @@ public final class EnvironmentReader {
         new TreeMap<>(),
         512,
         false,
-        Optional.empty(),
+        new EnvironmentKind.Built(),
         Images.configured(),
         ConnectionSecurity.NONE,
         Optional.empty());
@@ -208,38 +208,37 @@ public final class EnvironmentReader {
   private static EnvironmentPlan changed(EnvironmentPlan base, Values values, Problems problems) {
     StorePlan store =
         values.get(STORE).map(part -> StoreForm.read(base.store(), part)).orElse(base.store());
-    Optional<ExistingPlan> existing =
-        values.get(ExistingForm.EXISTING).map(ExistingForm::plan).or(base::existing);
+    Optional<RunningCluster> running =
+        ClusterForms.in(values).flatMap(form -> values.get(form.section()).map(form::plan));
     Optional<PoolerPlan> pooler =
         values.get(PoolerPlan.POOLER, UnaryOperator.identity()).apply(base.pooler());
     var plan =
         new EnvironmentPlan(
             base.name(),
-            existing
-                .map(ExistingPlan::nodes)
+            running
+                .map(RunningCluster::nodes)
                 .or(() -> values.get(NODES).map(EnvironmentReader::names))
                 .orElse(base.nodes()),
             values
                 .get(REPLICATION)
                 .map(part -> replication(base.replication(), part))
                 .orElse(base.replication()),
-            existing.isPresent() ? StorePlan.usual(StoreKind.DEFAULT, 0) : store,
-            existing.isPresent()
+            running.isPresent() ? StorePlan.usual(StoreKind.DEFAULT, 0) : store,
+            running.isPresent()
                 ? new ClientRoute.Direct()
                 : route(base, values, pooler.isPresent()),
             values.get(AGENT).map(part -> agent(base.agent(), part)).orElse(base.agent()),
             parameters(base.parameters(), values),
             values.get(DISK).map(size -> (int) (size / MEGABYTE)).orElse(base.diskMegabytes()),
             base.skewableClocks(),
-            base.compose(),
+            running.isPresent() ? running.get() : base.kind(),
             images(base.images(), store.kind(), values),
             SecurityForm.read(base.security(), values),
             pooler,
             base.storage().changed(values),
             values
                 .get(VirtualAddressPlan.KEY, UnaryOperator.identity())
-                .apply(base.virtualAddress()),
-            existing);
+                .apply(base.virtualAddress()));
     EnvironmentRules.check(plan, values, problems);
     return values
         .get(COMPOSE)

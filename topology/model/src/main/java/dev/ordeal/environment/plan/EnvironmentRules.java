@@ -65,8 +65,8 @@ final class EnvironmentRules {
 
   /** Checks {@code plan}; problems refer to the keys of {@code file} that cause them. */
   static void check(EnvironmentPlan plan, Values file, Problems problems) {
-    if (file.has(ExistingForm.EXISTING) || plan.existing().isPresent()) {
-      ExistingForm.check(file, problems);
+    if (ClusterForms.in(file).isPresent() || plan.offers(Capability.RUNNING_CLUSTER)) {
+      ClusterForms.check(file, problems);
       return;
     }
     checkNames(plan, file, problems);

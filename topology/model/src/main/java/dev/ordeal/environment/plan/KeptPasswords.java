@@ -26,11 +26,13 @@ public final class KeptPasswords {
   public static String removedFrom(String text) {
     return LocatedYaml.read("environment", text, new Problems())
         .map(root -> {
-          if (root.at(ExistingForm.EXISTING.name()).isPresent()) {
-            return YamlRewriter.write(
-                WITHOUT_COMMANDS,
-                root,
-                (keys, value) -> ExistingForm.isCommand(keys) ? "exit 1" : value.text());
+          for (ClusterForm form : ClusterForms.ALL) {
+            if (root.at(form.section().name()).isPresent()) {
+              return YamlRewriter.write(
+                  WITHOUT_COMMANDS,
+                  root,
+                  (keys, value) -> form.isCommand(keys) ? "exit 1" : value.text());
+            }
           }
           List<Position> passwords = EnvironmentReader.plainPasswords(root);
           return passwords.isEmpty()

@@ -47,7 +47,7 @@ public final class LinkList {
     links.addAll(plan.route().writes(nodes));
     links.addAll(plan.route().reads(nodes));
     links.addAll(Link.between(Link.CLIENTS, nodes, List.of(ServicePorts.POSTGRESQL)));
-    plan.compose().ifPresent(copy -> links.addAll(furtherLinksOfCopy(plan, copy)));
+    links.addAll(toListedPorts(plan));
     return PortPurposes.served(plan, links);
   }
 
@@ -69,13 +69,13 @@ public final class LinkList {
    * Who connects to whom in a user's project is not declared, and no traffic may bypass a fault. So
    * there is a link for every port that the source could have a use for.
    */
-  private static List<Link> furtherLinksOfCopy(EnvironmentPlan plan, ComposePlan copy) {
+  private static List<Link> toListedPorts(EnvironmentPlan plan) {
     List<Link> links = new ArrayList<>();
     for (NodeName source : plan.members()) {
       for (NodeName destination : plan.members()) {
-        ComposePlan.Member member = copy.members().get(destination.value());
-        if (member != null && !source.equals(destination)) {
-          member.ports().keySet().stream()
+        if (!source.equals(destination)) {
+          plan.kind().ports(destination.value()).stream()
+              .flatMap(ports -> ports.keySet().stream())
               .filter(port -> mayUse(plan, source, port))
               .forEach(port -> links.add(new Link(source.value(), destination.value(), port)));
         }

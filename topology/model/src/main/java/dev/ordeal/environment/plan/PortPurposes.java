@@ -44,12 +44,6 @@ public final class PortPurposes {
    * that Ordeal builds itself.
    */
   public static boolean isServed(EnvironmentPlan plan, NodeName member, int port) {
-    if (port == ServicePorts.REST && plan.existing().isPresent()) {
-      return plan.existing().get().hasRestApi();
-    }
-    return plan.compose()
-        .map(compose -> compose.members().get(member.value()))
-        .filter(service -> !service.ports().containsKey(port))
-        .isEmpty();
+    return plan.kind().serves(member, port);
   }
 }

@@ -66,7 +66,7 @@ public record VirtualAddressPlan(Optional<String> address, Duration interval) {
 
   void check(EnvironmentPlan plan, Values file, Problems problems) {
     Position place = file.positionOf(KEY);
-    boolean isCopy = file.has(ComposeForm.COMPOSE) || plan.compose().isPresent();
+    boolean isCopy = file.has(ComposeForm.COMPOSE) || !plan.offers(Capability.MANAGED_SETTINGS);
     if (isCopy
         && (address.isEmpty()
             || file.mapping().at(KEY.name() + "." + INTERVAL.name()).isPresent())) {

@@ -64,9 +64,8 @@ public final class ComposePlans {
         new TreeMap<>(),
         1024,
         false,
-        Optional.of(
-            new ComposePlan(
-                file, List.of(), Optional.empty(), members, Optional.of("/service/demo/"), logins)),
+        new ComposePlan(
+            file, List.of(), Optional.empty(), members, Optional.of("/service/demo/"), logins),
         Images.configured(),
         ConnectionSecurity.NONE,
         Optional.empty());

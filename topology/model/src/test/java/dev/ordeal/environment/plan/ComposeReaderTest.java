@@ -40,7 +40,7 @@ class ComposeReaderTest {
 
   private ComposePlan compose(String text) throws IOException {
     return read(text)
-        .flatMap(EnvironmentPlan::compose)
+        .map(ComposePlan::of)
         .orElseThrow(() -> new AssertionError(problems.inOrder().toString()));
   }
 

@@ -58,7 +58,7 @@ public final class Plans {
         new TreeMap<>(),
         256,
         false,
-        Optional.empty(),
+        new EnvironmentKind.Built(),
         Images.configured(),
         ConnectionSecurity.NONE,
         Optional.empty());

@@ -20,7 +20,7 @@ class RouteOfCopyTest {
   @TempDir Path folder;
 
   private static Map<Integer, Integer> ports(EnvironmentPlan plan, String member) {
-    return Objects.requireNonNull(plan.compose().orElseThrow().members().get(member)).ports();
+    return Objects.requireNonNull(ComposePlan.of(plan).members().get(member)).ports();
   }
 
   private static List<String> links(List<Link> links) {

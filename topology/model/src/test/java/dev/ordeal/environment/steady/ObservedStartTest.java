@@ -90,7 +90,7 @@ class ObservedStartTest {
                 PLAN.parameters(),
                 PLAN.diskMegabytes(),
                 false,
-                PLAN.compose(),
+                PLAN.kind(),
                 PLAN.images(),
                 PLAN.security(),
                 PLAN.pooler()));

@@ -1,6 +1,10 @@
-package dev.ordeal.environment.plan;
+package dev.ordeal.live.existing;
 
 import com.google.common.net.HostAndPort;
+import dev.ordeal.environment.plan.ClusterForm;
+import dev.ordeal.environment.plan.DatabaseUrl;
+import dev.ordeal.environment.plan.DrillFault;
+import dev.ordeal.environment.plan.MemberNames;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.LocatedNode;
@@ -20,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The key {@code existing} of an environment file. */
-final class ExistingForm {
+public final class ExistingForm implements ClusterForm {
   private static final String ADDRESS =
       "(\\w[\\w.-]*|\\[\\p{XDigit}*:[\\p{XDigit}:.]+]):([1-5]?\\d{1,4}|6[0-4]\\d{3}|65[0-4]\\d\\d)";
   private static final Shape<DatabaseUrl> URL =
@@ -119,7 +123,7 @@ final class ExistingForm {
               "`faults`", Stream.of(DrillFault.values()).<Field<?>>map(ExistingForm::key).toList()),
           "What drills may do. Default: nothing.");
 
-  static final Field<Values> EXISTING =
+  private static final Field<Values> EXISTING =
       Field.optional(
           "existing",
           Form.of(
@@ -144,7 +148,10 @@ final class ExistingForm {
 
   private record Permission(boolean isGiven, Optional<DrillCommands.Scripts> own) {}
 
-  private ExistingForm() {}
+  @Override
+  public Field<Values> section() {
+    return EXISTING;
+  }
 
   private static Shape<String> matching(String pattern, String example) {
     return Scalars.TEXT.that(
@@ -174,7 +181,8 @@ final class ExistingForm {
         .filter(Permission::isGiven);
   }
 
-  static ExistingPlan plan(Values existing) {
+  @Override
+  public ExistingPlan plan(Values existing) {
     SortedMap<String, ExistingPlan.Member> members = new TreeMap<>();
     existing
         .get(MEMBERS, new TreeMap<>())
@@ -216,34 +224,21 @@ final class ExistingForm {
         existing.get(STORE_HEALTH));
   }
 
-  /** Whether this path of keys leads to a part of a command. */
-  static boolean isCommand(List<String> keys) {
+  @Override
+  public boolean isCommand(List<String> keys) {
     return keys.contains(FAULTS.name())
         ? keys.contains(RUN.name()) || keys.contains(UNDO.name())
         : keys.indexOf(SSH.name()) == 1;
   }
 
-  /** Of the file that has {@code existing}, or of a scenario's changes to it. */
-  static void check(Values file, Problems problems) {
-    List<String> valid =
-        file.has(EXISTING) ? List.of(EXISTING.name(), "agent", "replication") : List.of("based-on");
-    file.mapping().entries().stream()
-        .map(LocatedNode.Entry::key)
-        .filter(key -> !valid.contains(key.text()))
-        .forEach(key ->
-            problems.add(
-                key.position(),
-                "`" + key.text() + "` cannot be set for a cluster that already runs",
-                "remove it"));
-    file.get(EXISTING)
-        .ifPresent(existing -> {
-          ExistingPlan plan = plan(existing);
-          if (!plan.allowed().isEmpty() && (plan.cluster().isEmpty() || plan.members().isEmpty())) {
-            problems.add(
-                existing.keyOf(FAULTS),
-                "faults need `cluster` and `members`",
-                "add them, or use `ordeal observe`");
-          }
-        });
+  @Override
+  public void check(Values existing, Problems problems) {
+    ExistingPlan plan = plan(existing);
+    if (!plan.allowed().isEmpty() && (plan.cluster().isEmpty() || plan.members().isEmpty())) {
+      problems.add(
+          existing.keyOf(FAULTS),
+          "faults need `cluster` and `members`",
+          "add them, or use `ordeal observe`");
+    }
   }
 }

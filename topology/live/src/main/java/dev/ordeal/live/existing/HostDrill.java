@@ -1,10 +1,10 @@
 package dev.ordeal.live.existing;
 
-import dev.ordeal.environment.UnsupportedProject;
-import dev.ordeal.environment.plan.DrillCommands;
+import dev.ordeal.environment.drill.Drill;
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.plan.ExistingPlan;
+import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.SecretMask;
+import dev.ordeal.world.World;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.sql.SQLException;
@@ -16,12 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/**
- * The permission to disturb one cluster, for the duration of one command. Without it, no
- * environment of that cluster starts.
- */
-public final class Drill implements AutoCloseable {
-  private static final Map<ExistingPlan, Drill> CONFIRMED = new ConcurrentHashMap<>();
+/** A drill on hosts: it runs the commands of faults, and records on disk how to undo them. */
+final class HostDrill extends Drill {
+
   private static final SecureRandom IDS = new SecureRandom();
 
   final ExistingPlan plan;
@@ -33,33 +30,17 @@ public final class Drill implements AutoCloseable {
 
   private final Map<UndoJournal.Entry, FaultScript> begun = new ConcurrentHashMap<>();
   private final List<String> outputs = new CopyOnWriteArrayList<>();
-  private volatile boolean hasActed;
-  private volatile Optional<String> stopReason = Optional.empty();
 
-  /**
-   * Only for undoing, until {@link #confirm}.
-   *
-   * @throws UnsupportedProject if another drill of that cluster is running
-   */
-  public Drill(ExistingPlan plan, DrillCommands commands) throws IOException {
+  HostDrill(ExistingPlan plan, DrillCommands commands) throws IOException {
+    super(plan);
     this.plan = plan;
     this.commands = commands;
     journal = UndoJournal.ofDrill(UndoJournal.root(), plan, commands);
   }
 
-  /** Whether this user has ever begun a drill of that cluster on this machine. */
-  public static boolean isKnown(ExistingPlan plan) {
-    return UndoJournal.knowsDrill(UndoJournal.root(), plan);
-  }
-
-  /** To be called once the user has named the cluster. */
-  public void confirm() {
-    CONFIRMED.put(plan, this);
-  }
-
-  /** Empty for other kinds of environment too. */
-  public static Optional<Drill> of(EnvironmentPlan plan) {
-    return plan.existing().map(CONFIRMED::get);
+  @Override
+  protected Environment newEnvironment(EnvironmentPlan environment, World world) {
+    return new ExistingEnvironment(environment, world, Optional.of(this), plan.writes());
   }
 
   /** Not derived from the seed, which a user may repeat. */
@@ -67,30 +48,12 @@ public final class Drill implements AutoCloseable {
     return "%012x".formatted(IDS.nextLong(1L << 48));
   }
 
-  /** No fault begins after this. The first reason is kept. */
-  public synchronized void stop(String reason) {
-    stopReason = stopReason.or(() -> Optional.of(reason));
-  }
-
-  public Optional<String> stopReason() {
-    return stopReason;
-  }
-
-  /** Whether any fault was requested. */
-  public boolean hasActed() {
-    return hasActed;
-  }
-
-  void faultRequested() {
-    hasActed = true;
-  }
-
-  /** What has not been undone, also by earlier drills. */
+  @Override
   public List<String> left() throws IOException {
     return journal.entries().stream().map(UndoJournal.Entry::describe).toList();
   }
 
-  /** Tries to undo all that is {@link #left}, and reports each result in a line. */
+  @Override
   public void undoAll(Consumer<String> report) throws IOException {
     for (UndoJournal.Entry entry : journal.entries()) {
       try {
@@ -136,7 +99,7 @@ public final class Drill implements AutoCloseable {
     return begun.computeIfAbsent(entry, _ -> new FaultScript(plan, commands, entry));
   }
 
-  /** The last lines of failed commands, only for the terminal: they may have unknown secrets. */
+  @Override
   public List<String> outputOfFailures() {
     return outputs.stream().distinct().toList();
   }
@@ -160,8 +123,7 @@ public final class Drill implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    CONFIRMED.remove(plan, this);
+  protected void unlock() throws IOException {
     begun.values().forEach(FaultScript::close);
     journal.close();
   }
