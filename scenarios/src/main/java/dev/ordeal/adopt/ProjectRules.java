@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Rejects a project only if its files leave no doubt that no copy of it can be judged. */
+/**
+ * Checks a Compose project for {@code adopt}, and rejects it only if its files leave no doubt that
+ * it cannot be tested.
+ */
 record ProjectRules(List<ComposeService> services, ComposePlaces places, Problems problems) {
   private static final String PROFILE = "use --profile if that belongs to a Compose profile";
 

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The store as the files of a project state it.
+ * The kind and the servers of a Compose project's configuration store, as far as its files tell
+ * without starting it.
  *
  * @param servers without Consul agents that only a running copy can show to be servers
  */

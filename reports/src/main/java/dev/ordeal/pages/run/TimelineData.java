@@ -130,7 +130,7 @@ record TimelineData(
     List<Lane> lanes = Lanes.of(run);
     List<Double> turningPoints = turningPoints(run, outage, violations);
     var events = new NearestEntries(turningPoints, CHARACTERS_OF_EVENTS);
-    Moments.of(run, lanes, events::add);
+    NotableEvents.of(run, lanes, events::add);
     var logs = new NearestEntries(turningPoints, CHARACTERS_OF_LOGS);
     LogLines.read(folder, run.evidence().run(), logs::add);
     double[] edges = Intervals.edges(end, view.from(), view.to(), writesPerSecond(run), outage);

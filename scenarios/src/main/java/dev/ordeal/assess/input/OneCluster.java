@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks that files belong together. */
+/** Checks that the configuration files given to {@code assess} describe the same cluster. */
 public final class OneCluster {
   private static final Pattern REMOTE_ADDRESS = Pattern.compile("(?!127\\.|0\\.)\\d+(\\.\\d+){3}");
 

@@ -10,8 +10,8 @@ import dev.ordeal.certificate.VerificationKey;
 import dev.ordeal.certify.CertificationPage;
 import dev.ordeal.certify.CertifiedEvidence;
 import dev.ordeal.certify.CertifiedSettings;
-import dev.ordeal.certify.CertifiedState;
-import dev.ordeal.certify.CorrectedRules;
+import dev.ordeal.certify.ChangedFiles;
+import dev.ordeal.certify.OutdatedResults;
 import dev.ordeal.certify.SignedResults;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.cli.options.ResultFiles;
@@ -137,7 +137,7 @@ public final class VerifyCommand extends Subcommand {
             () -> Optional.of(SignedResults.of(certification, file).derived().objectives())));
     requireValidInput();
     Path folder = file.resolveSibling("");
-    CertifiedState.Comparison files = CertifiedState.compare(certification, folder);
+    ChangedFiles.Comparison files = ChangedFiles.compare(certification, folder);
     if (listsNotFound) {
       files.notFound().forEach(path -> out().println(path.toAbsolutePath()));
       return ExitCode.HELD;
@@ -148,7 +148,7 @@ public final class VerifyCommand extends Subcommand {
     requireValidInput();
     contradictions.addAll(evidence.contradictions());
     if (!certification.hasCertainty()) {
-      contradictions.addAll(CorrectedRules.contradictions(certification, evidence.trials()));
+      contradictions.addAll(OutdatedResults.contradictions(certification, evidence.trials()));
     }
     if (!withoutFiles && !files.absent().isEmpty()) {
       unchecked.add(
@@ -253,7 +253,7 @@ public final class VerifyCommand extends Subcommand {
   }
 
   private void printState(
-      StoredCertificate certificate, CertifiedEvidence evidence, CertifiedState.Comparison files) {
+      StoredCertificate certificate, CertifiedEvidence evidence, ChangedFiles.Comparison files) {
     var lines = new ResultLines(out());
     lines.line("evidence", evidence.describe());
     evidence.deleted().forEach(run -> lines.line("missing", run.toString()));
@@ -275,7 +275,7 @@ public final class VerifyCommand extends Subcommand {
   }
 
   private String conclusion(
-      Certification certification, CertifiedEvidence evidence, CertifiedState.Comparison files) {
+      Certification certification, CertifiedEvidence evidence, ChangedFiles.Comparison files) {
     if (key == null) {
       return "Inconclusive: the signer was not verified, because anyone can embed a key in a"
           + " certificate. Pass the key that the signer gave you with --key PUBLIC.";

@@ -11,8 +11,8 @@ import dev.ordeal.certify.CertificationPlan;
 import dev.ordeal.certify.CertificationReport;
 import dev.ordeal.certify.CertificationState;
 import dev.ordeal.certify.CertifiedEvidence;
-import dev.ordeal.certify.CorrectedRules;
 import dev.ordeal.certify.KeptRuns;
+import dev.ordeal.certify.OutdatedResults;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.OrdealVersion;
@@ -88,7 +88,7 @@ public final class CertificateOutput {
       return List.of();
     }
     return Stream.concat(
-            CorrectedRules.contradictions(certification, certification.trials()).stream(),
+            OutdatedResults.contradictions(certification, certification.trials()).stream(),
             folders.stream()
                 .flatMap(folder ->
                     CertifiedEvidence.of(certification, plan, folder).contradictions().stream()))

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The addresses that this machine reaches by an interface or a route. A network there would cut the
- * machine off from them, or lead Ordeal's connections to real servers.
+ * Finds the address ranges that this machine reaches by an interface or a route, which the network
+ * of an environment must avoid. A network there would cut the machine off from them, or lead
+ * Ordeal's connections to real servers.
  */
 public final class MachineRanges {
   private static final Path ROUTES = Path.of("/proc/net/route");

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The links that their sources reach at a second address, while the first is silent. Toxiproxy's
- * kernel translates it, so other faults on those links work as before.
+ * Implements the change of a member's address: its links answer at a second address, while the
+ * first is silent. Toxiproxy's kernel translates it, so other faults on those links work as before.
  */
 public final class MovedLinks {
   private static final int RANGE_SIZE = 256;

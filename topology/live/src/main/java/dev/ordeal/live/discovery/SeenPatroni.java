@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A running Patroni, or another agent with its REST API.
+ * What discovery has observed of a running Patroni, or of another agent with its REST API.
  *
  * @param name that of the member
  * @param keyPrefix empty if its configuration has no scope or could not be read

@@ -26,8 +26,8 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.util.encoders.DecoderException;
 
 /**
- * TLS for connections to the services of a copy. Servers are not verified: they are reached at the
- * copy's own addresses, which their certificates do not name.
+ * TLS for connections to the services of a Compose copy. Servers are not verified: they are reached
+ * at the copy's own addresses, which their certificates do not name.
  *
  * @param certificate the client's, with its chain, in PEM format
  * @param key its private key in PEM format; an encrypted one is not used

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * Finds results in a certificate of an earlier release that the current rules would not certify.
  * This needs no evidence.
  */
-public final class CorrectedRules {
-  private CorrectedRules() {}
+public final class OutdatedResults {
+  private OutdatedResults() {}
 
   /**
    * @param trials those of {@code certification}, with what their kept runs add

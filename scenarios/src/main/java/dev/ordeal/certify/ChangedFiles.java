@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the files that have changed since certification. */
-public final class CertifiedState {
+public final class ChangedFiles {
 
-  private CertifiedState() {}
+  private ChangedFiles() {}
 
   /**
    * The certified files, compared with those at their places.

@@ -20,13 +20,13 @@ import java.util.function.Consumer;
  * Selects the events that the page of a run lists below its timeline; samples count only where they
  * show a change.
  */
-final class Moments {
+final class NotableEvents {
   /** Clients fail by the thousand; their failures are counted in intervals of this length. */
   private static final long INTERVAL_NS = 1_000_000_000;
 
   private static final int MOST_APPLICATION_ERRORS = 50;
 
-  private Moments() {}
+  private NotableEvents() {}
 
   /**
    * @param lanes the states whose changes are events too
@@ -136,7 +136,7 @@ final class Moments {
           .formatted(
               kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
               path,
-              error.map(Moments::explained).orElse("unknown error"));
+              error.map(NotableEvents::explained).orElse("unknown error"));
     }
   }
 
