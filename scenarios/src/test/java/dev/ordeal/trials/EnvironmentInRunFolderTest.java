@@ -101,7 +101,7 @@ class EnvironmentInRunFolderTest {
     assertThat(kept).content().doesNotContain("made-up-owner");
     assertThat(EnvironmentReader.read(kept, new Problems()).orElseThrow())
         .usingRecursiveComparison()
-        .ignoringFieldsMatchingRegexes("compose.*(files|password)")
+        .ignoringFieldsMatchingRegexes("kind.*(files|password)")
         .isEqualTo(original);
   }
 
