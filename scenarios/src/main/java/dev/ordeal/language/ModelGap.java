@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A setting whose effect on a component the environment does not model.
+ * A setting whose effect the environment does not reproduce, which limits what a run can show.
  *
  * @param sessions the number of concurrent sessions from which it has an effect
  */

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A capability that a word of a scenario needs.
+ * A capability that a step, target or promise of a scenario requires of the environment, with its
+ * place in the file.
  *
  * @param word blank for the scenario as a whole
  * @param node the node whose agent has to offer it; blank for any

@@ -13,8 +13,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Observes a copy of the project of a draft, for the environment file that replaces the draft.
- * Closing removes the copy; a signal handler may do that while {@link #observe} runs.
+ * Starts a copy of a Compose project and observes its cluster, to complete a draft of its
+ * environment file. Closing removes the copy; a signal handler may do that while {@link #observe}
+ * runs.
  */
 public final class ProjectSurvey implements AutoCloseable {
   private final Path file;

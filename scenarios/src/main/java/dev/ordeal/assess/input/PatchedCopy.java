@@ -21,7 +21,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The environment of a patch.
+ * An environment file for the user's cluster with the advised settings, on which the advice is
+ * tested.
  *
  * @param reconfigure the dynamic settings that each scenario has to set first, as YAML
  */

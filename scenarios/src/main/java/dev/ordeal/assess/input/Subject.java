@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What is assessed.
+ * The cluster that is assessed: its environment file and the user's configuration files.
  *
  * @param environment the user's environment file, or one that was written for their files
  * @param files those that advice can change

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A file of the user's, recognized by its content. */
+/**
+ * An input file of {@code assess}, such as a {@code patroni.yml}, whose kind is recognized by its
+ * content.
+ */
 public record UserFile(Path path, String text, Kind kind) {
   private static final Pattern PLACEHOLDER = Pattern.compile("^[^#]*?(\\{\\{|\\{%|<%)");
   private static final Pattern HAPROXY_SECTION =

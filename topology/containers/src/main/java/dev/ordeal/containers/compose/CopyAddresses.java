@@ -29,8 +29,8 @@ import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The addresses in a copy: every service and Toxiproxy have one in each of their networks, and each
- * link a port of Toxiproxy. The file's own addresses are kept.
+ * The addresses in a Compose copy: every service and Toxiproxy have one in each of their networks,
+ * and each link a port of Toxiproxy. The file's own addresses are kept.
  */
 final class CopyAddresses implements Addresses {
   static final String DEFAULT_NETWORK = "default";

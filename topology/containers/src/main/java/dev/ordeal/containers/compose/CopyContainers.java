@@ -28,7 +28,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import tools.jackson.databind.JsonNode;
 
-/** The containers of a copy with its networks and volumes. It may have no members at all. */
+/**
+ * The containers of a Compose copy with its networks and volumes. It may have no members at all.
+ */
 final class CopyContainers implements ContainerSet {
   private static final Duration CALL_LIMIT = Duration.ofSeconds(30);
   private static final Duration CREATE_LIMIT = Duration.ofMinutes(5);

@@ -27,7 +27,9 @@ import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The containers of a copy, as discovery sees them. */
+/**
+ * Gives the discovery of a cluster access to the running containers of a Compose project's copy.
+ */
 class RunningCopy implements SurveyedServices {
   private static final Logger LOG = Logger.getLogger(RunningCopy.class.getName());
   private static final Pattern ERROR =

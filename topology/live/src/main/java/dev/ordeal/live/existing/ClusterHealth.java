@@ -24,7 +24,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** Decides whether a fault may begin. What cannot be read counts against it. */
+/**
+ * Decides whether a user's running cluster is healthy enough for a drill's next fault. What cannot
+ * be read counts against it.
+ */
 record ClusterHealth(
     EnvironmentPlan plan, MemberAddresses addresses, UrlRoute route, Login direct, Probes probes) {
   private static final Duration LIMIT = Duration.ofSeconds(5);

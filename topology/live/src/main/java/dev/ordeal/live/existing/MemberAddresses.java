@@ -14,7 +14,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 
-/** The members' own addresses. No traffic passes Ordeal, so links only name what a cut means. */
+/**
+ * The addresses of the members of a cluster that already runs. No traffic passes Ordeal, so links
+ * only name what a cut means.
+ */
 record MemberAddresses(
     ExistingPlan plan, List<Link> links, Map<NodeName, ExistingPlan.Member> moved)
     implements Addresses {

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * For a cluster of which only the route is known: no sensor samples, and the final rows are read as
- * a client would.
+ * The probes for a cluster of which only the clients' URL is known: no sensor samples, and the
+ * final rows are read as a client would.
  */
 record RouteProbes(World world, OwnTables tables) implements Probes {
   private static final Optional<NodeName> LEADER = Optional.of(ExistingPlan.ANY_SERVER);
