@@ -45,6 +45,7 @@
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-statistics.version>1.2</commons-statistics.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <curator.version>5.9.0</curator.version>
     <consul-client.version>1.12.2</consul-client.version>
     <d3.version>7.9.2</d3.version>
@@ -169,6 +170,7 @@
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>${commons-lang3.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-descriptive</artifactId><version>${commons-statistics.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-distribution</artifactId><version>${commons-statistics.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-text</artifactId><version>${commons-text.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <!-- A browser library, whole in one file; it names each of its parts as a dependency too. -->
       <dependency><groupId>org.webjars.npm</groupId><artifactId>d3</artifactId><version>${d3.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

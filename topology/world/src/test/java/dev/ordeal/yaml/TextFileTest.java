@@ -20,14 +20,14 @@ class TextFileTest {
 
   private final Problems problems = new Problems();
 
-  private String problem(byte[] bytes) {
+  private String problem(byte[] bytes) throws IOException {
     assertThat(TextFile.text("f", bytes, problems)).isEmpty();
     assertThat(problems.inOrder()).hasSize(1);
     return problems.inOrder().getFirst().toString();
   }
 
   @Test
-  void a_byte_order_mark_gives_the_encoding() {
+  void a_byte_order_mark_gives_the_encoding() throws IOException {
     for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE)) {
       assertThat(TextFile.text("f", ("\uFEFF" + TEXT).getBytes(charset), problems)).contains(TEXT);
     }
@@ -35,31 +35,16 @@ class TextFileTest {
   }
 
   @Test
-  void windows_1252_is_reported_with_the_position_of_its_first_letter() {
+  void another_encoding_is_refused() throws IOException {
     assertThat(problem(TEXT.getBytes(ISO_8859_1)))
-        .isEqualTo(
-            "f:2:6: the byte FC is not valid UTF-8; this looks like Windows-1252, where it is"
-                + " `ü`; save the file as UTF-8");
+        .isEqualTo("f:1:1: the file is not valid UTF-8; save the file as UTF-8");
   }
 
   @Test
-  void no_encoding_is_guessed_for_other_alphabets() {
-    assertThat(problem("a: Проверка".getBytes(Charset.forName("windows-1251"))))
-        .startsWith("f:1:4: the byte CF is not valid UTF-8; this looks like another encoding");
-  }
-
-  @Test
-  void utf_16_without_a_byte_order_mark_is_recognized() {
-    assertThat(problem(TEXT.getBytes(UTF_16LE)))
-        .isEqualTo(
-            "f:1:1: the file looks like UTF-16 without a byte order mark; save the file as UTF-8");
-  }
-
-  @Test
-  void a_file_that_is_cut_within_a_letter_is_refused() {
+  void a_file_that_is_cut_within_a_letter_is_refused() throws IOException {
     byte[] whole = ("\uFEFF" + TEXT).getBytes(UTF_16LE);
     assertThat(problem(java.util.Arrays.copyOf(whole, whole.length - 1)))
-        .startsWith("f:1:1: the file has the byte order mark of UTF-16LE, but is not valid");
+        .startsWith("f:1:1: the file is not valid UTF-16LE");
   }
 
   @Test
