@@ -24,7 +24,7 @@ public final class LostWrites {
 
   private static List<Event.ClientOperation> missingAppends(Evidence evidence) {
     Run run = Run.of(evidence);
-    return HeldAtTheEnd.of(run)
+    return FinalLeaderRows.of(run)
         .map(held ->
             Views.sort(
                 Views.filter(

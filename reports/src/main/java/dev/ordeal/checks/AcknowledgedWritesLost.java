@@ -1,7 +1,7 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.FaultSpan;
-import dev.ordeal.analysis.HeldAtTheEnd;
+import dev.ordeal.analysis.FinalLeaderRows;
 import dev.ordeal.analysis.LostWrites;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.ClientOutcome;
@@ -58,13 +58,13 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
         Views.filter(appends, o -> o.outcome() == ClientOutcome.OK);
     findings.needAtLeast(LEAST_APPENDS, acknowledged.size(), "writes were acknowledged");
     findings.figure("writes acknowledged", acknowledged.size(), "1");
-    Optional<HeldAtTheEnd> end = HeldAtTheEnd.of(run);
+    Optional<FinalLeaderRows> end = FinalLeaderRows.of(run);
     if (end.isEmpty()) {
       findings.gap("No node held the leader key at the end of the run");
       return findings.verdict("");
     }
-    HeldAtTheEnd held = end.get();
-    if (held.rows().isEmpty() && HeldAtTheEnd.wasInRecovery(run, held.leader(), run.endNs())) {
+    FinalLeaderRows held = end.get();
+    if (held.rows().isEmpty() && FinalLeaderRows.wasInRecovery(run, held.leader(), run.endNs())) {
       findings.gap(
           held.leader()
               + " was still in recovery at the end of the run, so it may hold commits that it had"
@@ -94,7 +94,7 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
       Run run,
       List<Event.ClientOperation> lost,
       List<Event.ClientOperation> acknowledged,
-      HeldAtTheEnd held,
+      FinalLeaderRows held,
       Findings findings) {
     String leader = held.leader();
     boolean isCounted = !lost.isEmpty() || acknowledged.stream().allMatch(held::knows);
@@ -138,7 +138,7 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
     }
   }
 
-  private static void judgeOrder(HeldAtTheEnd end, Findings findings) {
+  private static void judgeOrder(FinalLeaderRows end, Findings findings) {
     String leader = end.leader();
     for (Event.FinalRows held : end.rows().values()) {
       if (!held.twice().isEmpty()) {
@@ -160,7 +160,7 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
    * Finds rows whose append certainly failed, and for which no other attempt may have succeeded.
    */
   private static void judgeFailedWrites(
-      List<Event.ClientOperation> appends, HeldAtTheEnd held, Findings findings) {
+      List<Event.ClientOperation> appends, FinalLeaderRows held, Findings findings) {
     String leader = held.leader();
     record Row(String writer, Optional<Long> number) {}
     Set<Row> unexplained = new HashSet<>();

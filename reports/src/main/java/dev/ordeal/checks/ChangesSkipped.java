@@ -1,6 +1,6 @@
 package dev.ordeal.checks;
 
-import dev.ordeal.analysis.HeldAtTheEnd;
+import dev.ordeal.analysis.FinalLeaderRows;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
@@ -39,7 +39,7 @@ public record ChangesSkipped(long atMost) implements Check {
     List<Event.ConsumerState> states = run.evidence().of(Event.ConsumerState.class).toList();
     Optional<Event.ConsumerState> first =
         states.stream().filter(state -> state.error().isEmpty()).findFirst();
-    Optional<HeldAtTheEnd> held = HeldAtTheEnd.of(run);
+    Optional<FinalLeaderRows> held = FinalLeaderRows.of(run);
     if (first.isEmpty() || held.isEmpty()) {
       findings.gap(
           first.isEmpty()

@@ -1,6 +1,6 @@
 package dev.ordeal.checks;
 
-import dev.ordeal.analysis.HeldAtTheEnd;
+import dev.ordeal.analysis.FinalLeaderRows;
 import dev.ordeal.analysis.Readings;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
@@ -48,7 +48,7 @@ public record ReadsStale(Duration atMost) implements Check {
   @Override
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
-    Optional<HeldAtTheEnd> end = HeldAtTheEnd.of(run);
+    Optional<FinalLeaderRows> end = FinalLeaderRows.of(run);
     Predicate<Event.ClientOperation> isKnown =
         write -> end.filter(held -> held.knows(write)).isPresent();
     var writes =

@@ -1,6 +1,6 @@
 package dev.ordeal.checks;
 
-import dev.ordeal.analysis.HeldAtTheEnd;
+import dev.ordeal.analysis.FinalLeaderRows;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
 import dev.ordeal.analysis.Timeouts;
@@ -64,12 +64,12 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
             run.operations(),
             o -> o.kind() == OperationKind.APPEND && o.outcome() == ClientOutcome.OK);
     findings.needAtLeast(LEAST_APPENDS, acknowledged.size(), "writes were acknowledged");
-    Optional<HeldAtTheEnd> end = HeldAtTheEnd.of(run);
+    Optional<FinalLeaderRows> end = FinalLeaderRows.of(run);
     if (end.isEmpty()) {
       findings.gap("No node held the leader key at the end of the run");
       return findings.verdict("");
     }
-    HeldAtTheEnd held = end.get();
+    FinalLeaderRows held = end.get();
     List<Event.ClientOperation> known =
         Views.filter(acknowledged, append -> append.timeline().isPresent() && held.knows(append));
     SortedMap<Integer, List<Event.ClientOperation>> byTimeline =
@@ -95,7 +95,7 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
   private int judge(
       Run run,
       SortedMap<Integer, List<Event.ClientOperation>> byTimeline,
-      HeldAtTheEnd held,
+      FinalLeaderRows held,
       Findings findings) {
     List<String> lost = new ArrayList<>();
     byTimeline.forEach((timeline, appends) -> {

@@ -68,9 +68,9 @@ public final class CertificationReport {
     new CertificationReport(content).derive(folder);
   }
 
-  private Derivation derive(Path folder) {
+  private DerivedResults derive(Path folder) {
     var units = new HashMap<List<String>, String>();
-    return Derivation.of(
+    return DerivedResults.of(
         new CertificationState.Content(plan, trials),
         (scenario, promise) ->
             units.computeIfAbsent(List.of(scenario, promise.name()), _ -> unit(scenario, promise)),
@@ -81,7 +81,7 @@ public final class CertificationReport {
 
   private Certification certification(
       Path folder, Optional<InstrumentError> instrument, Optional<List<EarlierAttempt>> attempts) {
-    Derivation derived = derive(folder);
+    DerivedResults derived = derive(folder);
     Instant ended = new CertificationState.Content(plan, trials).ended();
     List<TestMachine> machines =
         trials.stream().flatMap(trial -> trial.machine().stream()).distinct().toList();
@@ -139,7 +139,7 @@ public final class CertificationReport {
         .orElse("1");
   }
 
-  private List<String> notShown(Derivation derived, List<TestMachine> machines) {
+  private List<String> notShown(DerivedResults derived, List<TestMachine> machines) {
     boolean hasBlockStorage =
         !machines.isEmpty()
             && machines.stream()

@@ -98,7 +98,7 @@ public final class KeptRuns {
           StoredJson.read(run.description(), StoredJson.PARTIAL, RunDescription.class, Event.SCHEMA)
               .world();
       if (!world.equals(plan.world())) {
-        throw Derivation.contradiction(
+        throw DerivedResults.contradiction(
             place,
             "the world of %s is %s, but the plan has %s"
                 .formatted(run.path(), world, plan.world()));
@@ -111,7 +111,7 @@ public final class KeptRuns {
               || found.value().stream()
                   .anyMatch(value ->
                       verdict.figures().stream().noneMatch(figure -> figure.value() == value)))) {
-        throw Derivation.contradiction(
+        throw DerivedResults.contradiction(
             place,
             "the verdict on %s differs from that in %s"
                 .formatted(verdict.promise(), run.path().resolve(RunFolder.VERDICT)));
@@ -134,7 +134,7 @@ public final class KeptRuns {
     // Records of earlier releases have no such figure, or measured it differently.
     if (recorded.details().isPresent()
         && !recorded.degradedSeconds().equals(evaluated.degradedSeconds())) {
-      throw Derivation.contradiction(
+      throw DerivedResults.contradiction(
           place, "the time of degraded service differs from that in " + run.path());
     }
     return trial.with(
@@ -153,7 +153,7 @@ public final class KeptRuns {
     }
     if (recorded.outcome() != shown.outcome()
         || (shown.outcome() != Outcome.INCONCLUSIVE && !recorded.value().equals(shown.value()))) {
-      throw Derivation.contradiction(
+      throw DerivedResults.contradiction(
           place,
           "%s are recorded as %s, but %s shows %s"
               .formatted(what, text(recorded), run.path(), text(shown)));

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param derived equal to the signed results, except that the limits of quantiles are always
  *     one-sided
  */
-public record SignedResults(CertificationPlan plan, Derivation derived) {
+public record SignedResults(CertificationPlan plan, DerivedResults derived) {
   /**
    * Derives the results of {@code signed}, and compares them with those that it states.
    *
@@ -30,7 +30,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
   public static SignedResults of(Certification signed, Path file) {
     String place = file + ":1:1";
     if (signed.objectives().isEmpty()) {
-      throw Derivation.contradiction(place, "the plan has no valid trials");
+      throw DerivedResults.contradiction(place, "the plan has no valid trials");
     }
     CertificationPlan plan = plan(signed);
     List<StoredTrial> trials =
@@ -46,8 +46,8 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
                     Optional.empty()))
             .toList();
     List<Promise> promises = signed.promises();
-    Derivation derived =
-        Derivation.of(
+    DerivedResults derived =
+        DerivedResults.of(
             new CertificationState.Content(plan, trials),
             (scenario, planned) ->
                 promises.stream()
@@ -61,7 +61,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
             _ -> place);
     difference(signed, derived)
         .ifPresent(what -> {
-          throw Derivation.contradiction(place, what);
+          throw DerivedResults.contradiction(place, what);
         });
     return new SignedResults(plan, derived);
   }
@@ -119,7 +119,7 @@ public record SignedResults(CertificationPlan plan, Derivation derived) {
         promise.name(), promise.terms(), promise.bound(), share, limits, scenario);
   }
 
-  private static Optional<String> difference(Certification signed, Derivation derived) {
+  private static Optional<String> difference(Certification signed, DerivedResults derived) {
     if (signed.objectives().size() != derived.objectives().size()
         || signed.inEveryTrial().size() != derived.inEveryTrial().size()) {
       return Optional.of("the scenarios do not all have the same promises");

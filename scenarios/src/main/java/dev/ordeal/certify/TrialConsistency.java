@@ -18,10 +18,10 @@ final class TrialConsistency {
   private static final double ROUNDING = 1e-9;
 
   private final CertificationPlan plan;
-  private final Derivation.Units units;
+  private final DerivedResults.Units units;
   private final Set<String> seen = new HashSet<>();
 
-  TrialConsistency(CertificationPlan plan, Derivation.Units units) {
+  TrialConsistency(CertificationPlan plan, DerivedResults.Units units) {
     this.plan = plan;
     this.units = units;
   }

@@ -12,7 +12,7 @@ import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.language.Scenario.Blindfold;
+import dev.ordeal.language.Scenario.DisabledSensor;
 import dev.ordeal.language.Step;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
@@ -142,7 +142,7 @@ final class ScenarioRunner {
     sensors.start();
     elections.start(scenario);
     replication.start(scenario);
-    for (Blindfold off : scenario.sensorsOff()) {
+    for (DisabledSensor off : scenario.sensorsOff()) {
       sensors.switchOff(off.sensor(), off.target());
     }
     if (!isClusterWarm && !Watching.is(scenario)) {

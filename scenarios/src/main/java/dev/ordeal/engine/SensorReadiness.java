@@ -2,7 +2,7 @@ package dev.ordeal.engine;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Sensor;
-import dev.ordeal.language.Scenario.Blindfold;
+import dev.ordeal.language.Scenario.DisabledSensor;
 import dev.ordeal.names.NodeName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class SensorReadiness implements Consumer<Event> {
   }
 
   /** What is not being sampled yet, except where a sensor is switched off. */
-  synchronized List<String> missing(List<NodeName> nodes, List<Blindfold> off) {
+  synchronized List<String> missing(List<NodeName> nodes, List<DisabledSensor> off) {
     List<String> missing = new ArrayList<>();
     if (!leaderKeySeen && off.stream().noneMatch(each -> each.sensor() == Sensor.LEADER_KEY)) {
       missing.add("the leader has not been reported");
@@ -61,7 +61,7 @@ final class SensorReadiness implements Consumer<Event> {
     return missing;
   }
 
-  private static boolean isOff(NodeName node, List<Blindfold> off) {
+  private static boolean isOff(NodeName node, List<DisabledSensor> off) {
     return off.stream()
         .anyMatch(each ->
             each.sensor() == Sensor.COMMIT

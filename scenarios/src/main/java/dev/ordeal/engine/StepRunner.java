@@ -94,7 +94,7 @@ final class StepRunner implements AutoCloseable {
           healEverything();
           yield StepResult.met();
         }
-        case StepAction.Blind off -> switchOff(off.blindfold());
+        case StepAction.DisableSensor off -> switchOff(off.disabledSensor());
         case StepAction.Injection injection -> inject(injection, step);
         case StepAction.Request request -> operate(request, step);
         case StepAction.RunCommand command -> commands.run(command, step, lateFailure);
@@ -194,7 +194,7 @@ final class StepRunner implements AutoCloseable {
     commands.close();
   }
 
-  private StepResult switchOff(Scenario.Blindfold off) {
+  private StepResult switchOff(Scenario.DisabledSensor off) {
     boolean found =
         sensors.filter(watching -> watching.switchOff(off.sensor(), off.target())).isPresent();
     if (!found) {

@@ -50,7 +50,7 @@ final class ActionSyntax {
   private static final Form SENSOR_OFF = Form.of("a sensor to switch off", SENSOR, SENSOR_TARGET);
 
   /** A sensor to switch off, with the position of its target. */
-  static final Shape<Located<Scenario.Blindfold>> LOCATED_SENSOR_OFF =
+  static final Shape<Located<Scenario.DisabledSensor>> LOCATED_SENSOR_OFF =
       SENSOR_OFF.map(values -> new Located<>(values.positionOf(SENSOR_TARGET), sensorOff(values)));
 
   /** The faults of members and processes, which some of the healing verbs are for. */
@@ -113,7 +113,7 @@ final class ActionSyntax {
               "Names the members that match a target now; later steps write `$NAME`."),
           verb(
               "blind",
-              SENSOR_OFF.map(values -> new StepAction.Blind(sensorOff(values))),
+              SENSOR_OFF.map(values -> new StepAction.DisableSensor(sensorOff(values))),
               "Switches a sensor off."));
 
   /** All verbs, in the order of the reference. */
@@ -130,8 +130,8 @@ final class ActionSyntax {
 
   private ActionSyntax() {}
 
-  private static Scenario.Blindfold sensorOff(Values values) {
-    return new Scenario.Blindfold(values.need(SENSOR), values.get(SENSOR_TARGET, "any"));
+  private static Scenario.DisabledSensor sensorOff(Values values) {
+    return new Scenario.DisabledSensor(values.need(SENSOR), values.get(SENSOR_TARGET, "any"));
   }
 
   private static Field<StepAction> verb(

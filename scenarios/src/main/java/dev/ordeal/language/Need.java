@@ -133,7 +133,8 @@ public record Need(Position place, String word, Capability capability, String no
           StepAction.Maintenance _ ->
           Capability.REST_API;
       case StepAction.Heal _, StepAction.HealEverything _, StepAction.Wait _ -> Capability.SERVERS;
-      case StepAction.Expect _, StepAction.Remember _, StepAction.Blind _ -> Capability.SERVERS;
+      case StepAction.Expect _, StepAction.Remember _, StepAction.DisableSensor _ ->
+          Capability.SERVERS;
     };
   }
 

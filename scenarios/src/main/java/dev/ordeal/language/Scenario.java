@@ -48,7 +48,7 @@ public record Scenario(
     Duration offset,
     Duration settle,
     boolean skipsMissingTargets,
-    List<Blindfold> sensorsOff,
+    List<DisabledSensor> sensorsOff,
     List<Step> steps,
     List<Check> promises,
     SortedMap<String, Expected> expected,
@@ -158,5 +158,5 @@ public record Scenario(
    * @param target the name of a node, a store member or a proxy, or {@code any} for all targets of
    *     the sensor
    */
-  public record Blindfold(Sensor sensor, String target) {}
+  public record DisabledSensor(Sensor sensor, String target) {}
 }

@@ -175,7 +175,7 @@ final class ScenarioForm {
           Scalars.oneOf("an action for a missing target", MissingTarget.class)
               .map(MissingTarget.SKIP::equals),
           "What happens to a step if no running member matches its target.");
-  static final Field<List<Located<Scenario.Blindfold>>> SENSORS_OFF =
+  static final Field<List<Located<Scenario.DisabledSensor>>> SENSORS_OFF =
       Field.optional(
           "sensors-off",
           Shapes.partlyListOf("sensors", ActionSyntax.LOCATED_SENSOR_OFF),

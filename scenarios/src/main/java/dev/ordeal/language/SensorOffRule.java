@@ -20,7 +20,7 @@ final class SensorOffRule {
    * @param position the position of the target in the file
    */
   static void check(
-      Scenario.Blindfold off, Position position, EnvironmentPlan plan, Problems problems) {
+      Scenario.DisabledSensor off, Position position, EnvironmentPlan plan, Problems problems) {
     List<String> targets = new ArrayList<>();
     if (off.target().equals("any") || StoredInput.contains(position)) {
       return;

@@ -144,7 +144,7 @@ public sealed interface StepAction {
   }
 
   /** Switches a sensor off. */
-  record Blind(Scenario.Blindfold blindfold) implements StepAction {}
+  record DisableSensor(Scenario.DisabledSensor disabledSensor) implements StepAction {}
 
   /** Only lets time pass. */
   record Wait() implements StepAction {}

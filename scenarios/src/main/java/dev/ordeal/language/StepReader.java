@@ -64,7 +64,7 @@ public final class StepReader {
     return STEP.read(node, new Problems())
         .filter(step ->
             switch (step.action()) {
-              case StepAction.Wait _, StepAction.Expect _, StepAction.Blind _ -> true;
+              case StepAction.Wait _, StepAction.Expect _, StepAction.DisableSensor _ -> true;
               default -> false;
             })
         .isPresent();

@@ -104,9 +104,9 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
                   nodesOnly(target, written, "`" + written.verbs().getFirst() + "`", A_NODE));
       case StepAction.Heal heal -> heal(heal, written);
       case StepAction.Expect expect -> expectation(expect.expectation(), written);
-      case StepAction.Blind off ->
+      case StepAction.DisableSensor off ->
           plan.ifPresent(found ->
-              SensorOffRule.check(off.blindfold(), written.value("target"), found, problems));
+              SensorOffRule.check(off.disabledSensor(), written.value("target"), found, problems));
       default -> {}
     }
     boolean lasts =

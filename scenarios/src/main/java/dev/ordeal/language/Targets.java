@@ -29,7 +29,7 @@ final class Targets {
           StepAction.HealEverything _,
           StepAction.Reconfigure _,
           StepAction.Maintenance _,
-          StepAction.Blind _,
+          StepAction.DisableSensor _,
           StepAction.Wait _ ->
           List.of();
     };

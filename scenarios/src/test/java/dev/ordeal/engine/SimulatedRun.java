@@ -4,7 +4,7 @@ import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.mistakes.PlantedBug;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
@@ -36,8 +36,8 @@ final class SimulatedRun {
         .orElseThrow(() -> new AssertionError(String.valueOf(problems.inOrder())));
   }
 
-  static Evidence run(Scenario scenario, long seed, Misbehaviour... planted) {
-    Set<Misbehaviour> set = Arrays.stream(planted).collect(Collectors.toUnmodifiableSet());
+  static Evidence run(Scenario scenario, long seed, PlantedBug... planted) {
+    Set<PlantedBug> set = Arrays.stream(planted).collect(Collectors.toUnmodifiableSet());
     return Simulation.watch(scenario, seed, set).evidence();
   }
 }

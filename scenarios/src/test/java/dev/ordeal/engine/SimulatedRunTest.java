@@ -6,7 +6,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.mistakes.PlantedBug;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ final class SimulatedRunTest {
   @Test
   void a_primary_that_keeps_writing_without_its_lease_breaks_leaders_at_once() {
     Scenario scenario = SimulatedRun.shipped("primary-isolated-with-its-clients");
-    Evidence evidence = SimulatedRun.run(scenario, 3, Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE);
+    Evidence evidence = SimulatedRun.run(scenario, 3, PlantedBug.KEEPS_WRITING_WITHOUT_LEASE);
     assertThat(verdict(scenario, evidence, "leaders-at-once").outcome()).isEqualTo(Outcome.FAIL);
   }
 
@@ -87,7 +87,7 @@ final class SimulatedRunTest {
     Evidence right = SimulatedRun.run(scenario, 3);
     assertThat(verdict(scenario, right, "acknowledged-writes-lost").outcome())
         .isEqualTo(Outcome.PASS);
-    Evidence wrong = SimulatedRun.run(scenario, 3, Misbehaviour.LOSES_ACKNOWLEDGED_WRITES);
+    Evidence wrong = SimulatedRun.run(scenario, 3, PlantedBug.LOSES_ACKNOWLEDGED_WRITES);
     assertThat(verdict(scenario, wrong, "acknowledged-writes-lost").outcome())
         .isEqualTo(Outcome.FAIL);
   }
@@ -111,7 +111,7 @@ final class SimulatedRunTest {
             """);
     Evidence right = SimulatedRun.run(scenario, 3);
     assertThat(verdict(scenario, right, "writes-misrouted").outcome()).isEqualTo(Outcome.PASS);
-    Evidence wrong = SimulatedRun.run(scenario, 3, Misbehaviour.ROUTES_TO_ANY_SERVER);
+    Evidence wrong = SimulatedRun.run(scenario, 3, PlantedBug.ROUTES_TO_ANY_SERVER);
     assertThat(verdict(scenario, wrong, "writes-misrouted").outcome()).isEqualTo(Outcome.FAIL);
   }
 
@@ -132,7 +132,7 @@ final class SimulatedRunTest {
             """);
     Evidence right = SimulatedRun.run(scenario, 3);
     assertThat(verdict(scenario, right, "writes-out").outcome()).isEqualTo(Outcome.PASS);
-    Evidence wrong = SimulatedRun.run(scenario, 3, Misbehaviour.KEEPS_ONE_STORE_ENDPOINT);
+    Evidence wrong = SimulatedRun.run(scenario, 3, PlantedBug.KEEPS_ONE_STORE_ENDPOINT);
     assertThat(verdict(scenario, wrong, "writes-out").outcome()).isEqualTo(Outcome.FAIL);
   }
 
@@ -155,7 +155,7 @@ final class SimulatedRunTest {
     // The proxy closes them when the agent stops answering, long before the leader key expires.
     Evidence right = SimulatedRun.run(scenario, 3);
     assertThat(verdict(scenario, right, "old-sessions-closed").outcome()).isEqualTo(Outcome.PASS);
-    Evidence wrong = SimulatedRun.run(scenario, 3, Misbehaviour.LEAVES_OLD_SESSIONS_OPEN);
+    Evidence wrong = SimulatedRun.run(scenario, 3, PlantedBug.LEAVES_OLD_SESSIONS_OPEN);
     assertThat(verdict(scenario, wrong, "old-sessions-closed").outcome()).isEqualTo(Outcome.FAIL);
   }
 
@@ -175,21 +175,21 @@ final class SimulatedRunTest {
   }
 
   @Test
-  void a_replica_with_partial_wal_segments_fails_only_with_the_planted_misbehaviour() {
+  void a_replica_with_partial_wal_segments_fails_only_with_the_planted_bug() {
     Scenario scenario = SimulatedRun.read(Path.of("found/promoted-while-its-log-comes-again.yaml"));
     assertThat(surprises(scenario)).isEmpty();
-    assertThat(surprises(scenario, Misbehaviour.KEEPS_FRAGMENTS)).containsExactly("story");
+    assertThat(surprises(scenario, PlantedBug.KEEPS_FRAGMENTS)).containsExactly("story");
   }
 
   @Test
   void a_skipped_timeline_without_an_archived_history_file_breaks_the_archive() {
     Scenario scenario = SimulatedRun.read(Path.of("found/timeline-is-skipped.yaml"));
 
-    assertThat(surprises(scenario, Misbehaviour.ARCHIVES_NO_SKIPPED_TIMELINE))
+    assertThat(surprises(scenario, PlantedBug.ARCHIVES_NO_SKIPPED_TIMELINE))
         .containsExactly("archive-complete");
   }
 
-  private static List<String> surprises(Scenario scenario, Misbehaviour... planted) {
+  private static List<String> surprises(Scenario scenario, PlantedBug... planted) {
     return Judgement.of(scenario, SimulatedRun.run(scenario, 3, planted)).surprises().stream()
         .map(verdict -> verdict.promise())
         .toList();

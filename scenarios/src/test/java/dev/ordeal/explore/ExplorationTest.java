@@ -7,7 +7,7 @@ import dev.ordeal.engine.Judgement;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.mistakes.PlantedBug;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ class ExplorationTest {
         Exploration.LATEST_GENERATOR);
   }
 
-  private static ExplorationState explore(Exploration.Settings settings, Misbehaviour... planted) {
+  private static ExplorationState explore(Exploration.Settings settings, PlantedBug... planted) {
     return new Exploration(settings, Set.of(planted)).explore(progress -> {});
   }
 
@@ -60,7 +60,7 @@ class ExplorationTest {
     "MINDS_NO_UNREACHABLE_STORE, writes-out, three-nodes-failsafe, 1, 2"
   })
   void finds_a_planted_mistake_and_shrinks_its_schedule(
-      Misbehaviour planted, String promise, String environment, long first, int jobs) {
+      PlantedBug planted, String promise, String environment, long first, int jobs) {
     ExplorationState state = explore(settings(List.of(environment), first, 200, jobs), planted);
 
     // While one job shrinks its schedule, the other may find that the mistake breaks more promises.
@@ -83,7 +83,7 @@ class ExplorationTest {
         .isNotEqualTo(Outcome.FAIL);
   }
 
-  private static Outcome outcome(Path file, String promise, long seed, Set<Misbehaviour> planted) {
+  private static Outcome outcome(Path file, String promise, long seed, Set<PlantedBug> planted) {
     var problems = new Problems();
     Scenario scenario =
         ScenarioReader.read(file, problems)

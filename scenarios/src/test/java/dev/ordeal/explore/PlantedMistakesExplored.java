@@ -2,7 +2,7 @@ package dev.ordeal.explore;
 
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.StoreKind;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.mistakes.PlantedBug;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,12 +39,12 @@ final class PlantedMistakesExplored {
     String only = System.getProperty("ordeal.mistakes", "");
     System.out.println("| mistake | schedules | seconds | steps | broken |");
     System.out.println("| --- | --- | --- | --- | --- |");
-    List<Misbehaviour> selected =
-        Arrays.stream(Misbehaviour.values())
+    List<PlantedBug> selected =
+        Arrays.stream(PlantedBug.values())
             .filter(each ->
                 only.isEmpty() || List.of(only.split(",", -1)).contains(StoredSchedule.name(each)))
             .toList();
-    for (Misbehaviour planted : selected) {
+    for (PlantedBug planted : selected) {
       Path folder = Files.createDirectory(folders.resolve(StoredSchedule.name(planted)));
       var settings =
           new Exploration.Settings(

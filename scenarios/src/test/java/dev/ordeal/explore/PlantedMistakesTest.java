@@ -2,7 +2,7 @@ package dev.ordeal.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.mistakes.PlantedBug;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -20,7 +20,7 @@ class PlantedMistakesTest {
   /** No known schedule exposes stale reads; {@code ConsulStoreTest} checks the requests instead. */
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "READS_FROM_ANY_CONSUL_SERVER")
-  void is_caught_by_its_stored_schedule(Misbehaviour mistake) {
+  void is_caught_by_its_stored_schedule(PlantedBug mistake) {
     StoredSchedule stored = StoredSchedule.of(mistake);
 
     OptionalLong seed =

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.plan.StoreKind;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.mistakes.PlantedBug;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class StoreSchedulesTest {
     "CONSUL, EXPECTS_AN_EQUAL_VALUE_TO_ADVANCE_THE_INDEX, leaders-at-once, 70"
   })
   void a_stored_seed_finds_a_planted_mistake(
-      StoreKind store, Misbehaviour planted, String promise, long schedule) {
+      StoreKind store, PlantedBug planted, String promise, long schedule) {
     // A change of timing can move a race to another seed; the result is the same in every run.
     long seed = schedule;
     SeedRun found = SeedRun.of(threeNodes(store).generate(schedule), seed, Set.of(planted));

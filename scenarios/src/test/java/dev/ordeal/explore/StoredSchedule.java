@@ -2,7 +2,7 @@ package dev.ordeal.explore;
 
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.mistakes.PlantedBug;
 import dev.ordeal.yaml.Problems;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -16,16 +16,16 @@ record StoredSchedule(Scenario scenario, String promise, long seed) {
   private static final Pattern TITLE = Pattern.compile(": (\\S+) broken");
   private static final Pattern SEED = Pattern.compile("with seed (\\d+) in simulation");
 
-  static String name(Misbehaviour mistake) {
+  static String name(PlantedBug mistake) {
     return mistake.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  static Path file(Misbehaviour mistake) {
+  static Path file(PlantedBug mistake) {
     return Path.of(System.getProperty("ordeal.home"), "scenarios/src/test/resources/planted")
         .resolve(name(mistake) + ".yaml");
   }
 
-  static StoredSchedule of(Misbehaviour mistake) {
+  static StoredSchedule of(PlantedBug mistake) {
     var problems = new Problems();
     Scenario scenario =
         ScenarioReader.read(file(mistake), problems)
@@ -38,7 +38,7 @@ record StoredSchedule(Scenario scenario, String promise, long seed) {
     return pattern.matcher(text).results().findFirst().orElseThrow().group(1);
   }
 
-  boolean isBroken(long withSeed, Set<Misbehaviour> planted) {
+  boolean isBroken(long withSeed, Set<PlantedBug> planted) {
     return ScheduleRun.of(scenario, withSeed, planted).breaks(promise);
   }
 

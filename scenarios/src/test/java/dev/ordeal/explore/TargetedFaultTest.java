@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.mistakes.PlantedBug;
 import dev.ordeal.simulation.ports.TurningPoint;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,8 +92,8 @@ final class TargetedFaultTest {
     "STOPS_THE_GUARDIAN_BEFORE_THE_SERVER, stop begins, -1000000, pause"
   })
   void a_mistake_that_shows_only_for_an_instant_is_found(
-      Misbehaviour planted, String what, long late, String verb) {
-    for (Set<Misbehaviour> mistakes : List.of(Set.of(planted), Set.<Misbehaviour>of())) {
+      PlantedBug planted, String what, long late, String verb) {
+    for (Set<PlantedBug> mistakes : List.of(Set.of(planted), Set.<PlantedBug>of())) {
       ScheduleRun before = ScheduleRun.of(SWITCHOVER, SEED, mistakes);
       TurningPoint point = point(before, what);
       String node = point.node().value();

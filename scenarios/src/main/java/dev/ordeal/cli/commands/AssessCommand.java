@@ -8,7 +8,7 @@ import dev.ordeal.assess.AssessmentText;
 import dev.ordeal.assess.Assessor;
 import dev.ordeal.assess.Regressions;
 import dev.ordeal.assess.failures.FailureResult;
-import dev.ordeal.assess.input.OneCluster;
+import dev.ordeal.assess.input.SameClusterCheck;
 import dev.ordeal.assess.input.Subject;
 import dev.ordeal.assess.input.UserFile;
 import dev.ordeal.cli.options.AssessOptions;
@@ -104,7 +104,7 @@ public final class AssessCommand extends Subcommand {
     List<UserFile> files =
         paths.stream().distinct().flatMap(path -> UserFile.read(path, problems).stream()).toList();
     if (problems.isEmpty()) {
-      OneCluster.check(files, problems);
+      SameClusterCheck.check(files, problems);
     }
     requireNone(problems);
 

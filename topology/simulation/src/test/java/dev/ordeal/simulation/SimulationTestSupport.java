@@ -9,7 +9,7 @@ import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.mistakes.PlantedBug;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
@@ -34,12 +34,12 @@ final class SimulationTestSupport {
     void run(World world, Environment environment) throws Exception;
   }
 
-  static void run(String plan, Steps steps, Misbehaviour... planted) {
+  static void run(String plan, Steps steps, PlantedBug... planted) {
     run(plan(plan), steps, planted);
   }
 
-  static void run(EnvironmentPlan plan, Steps steps, Misbehaviour... planted) {
-    Set<Misbehaviour> set = Arrays.stream(planted).collect(Collectors.toUnmodifiableSet());
+  static void run(EnvironmentPlan plan, Steps steps, PlantedBug... planted) {
+    Set<PlantedBug> set = Arrays.stream(planted).collect(Collectors.toUnmodifiableSet());
     SimulatedWorld.run(
         7,
         SimulationLimits.USUAL,

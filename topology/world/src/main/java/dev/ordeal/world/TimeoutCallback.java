@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Runs at the timeout of a task's wait and decides how much longer the task waits.
  *
  * <p>Resuming the task at each timeout instead would double the task switches in the scenario of
- * {@code ./ordeal doctor --simulation}.
+ * {@code scenarios/benchmarks/measure --simulation}.
  */
 final class TimeoutCallback {
   private final Scheduler scheduler;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * so that comparing entries reads no object.
  *
  * <p>Two of {@link java.util.PriorityQueue} instead cost about 3 % more CPU time in the scenario of
- * {@code ./ordeal doctor --simulation}.
+ * {@code scenarios/benchmarks/measure --simulation}.
  */
 final class WakeUpHeap {
   private @Nullable Object[] entries = new @Nullable Object[16];

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * heap. Timeouts have a heap of their own, since most are removed before they are due.
  *
  * <p>One {@link java.util.PriorityQueue} for everything costs at least 10 % more CPU time in the
- * scenario of {@code ./ordeal doctor --simulation}.
+ * scenario of {@code scenarios/benchmarks/measure --simulation}.
  */
 final class WakeUps {
   private static final int NEAR = 256;

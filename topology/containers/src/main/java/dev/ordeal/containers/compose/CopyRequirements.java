@@ -2,7 +2,7 @@ package dev.ordeal.containers.compose;
 
 import dev.ordeal.containers.addresses.Ipv4Range;
 import dev.ordeal.containers.engine.ContainerEngine;
-import dev.ordeal.containers.engine.MachineRanges;
+import dev.ordeal.containers.engine.LocalAddressRanges;
 import dev.ordeal.environment.compose.AllowedProject;
 import dev.ordeal.environment.compose.ComposeFailed;
 import dev.ordeal.environment.compose.ComposePlaces;
@@ -246,7 +246,7 @@ public final class CopyRequirements {
                 : "choose another subnet, or use another container engine");
       }
     });
-    if (problems.size() == before && MachineRanges.overlapping(range).isPresent()) {
+    if (problems.size() == before && LocalAddressRanges.overlapping(range).isPresent()) {
       problems.add(
           place,
           "subnet %s, which the copy needs, overlaps a network of this machine".formatted(subnet),

@@ -67,7 +67,7 @@ public final class OwnNetwork implements Network {
                 .formatted(range, cidr));
       }
     }
-    if (MachineRanges.overlapping(range).isPresent()) {
+    if (LocalAddressRanges.overlapping(range).isPresent()) {
       throw new EnvironmentFailed(
           "subnet %s overlaps a network of this machine; choose another subnet".formatted(range));
     }

@@ -10,14 +10,14 @@ import java.util.List;
 record MistakenConsul(ConsulApi original, Mistakes mistakes) implements ConsulApi {
   @Override
   public Listing list(String prefix, Consistency consistency, Duration limit) throws ConsulFailure {
-    boolean stale = mistakes.include(Misbehaviour.READS_FROM_ANY_CONSUL_SERVER);
+    boolean stale = mistakes.include(PlantedBug.READS_FROM_ANY_CONSUL_SERVER);
     return original.list(prefix, stale ? Consistency.STALE : consistency, limit);
   }
 
   @Override
   public Outcome transact(List<Operation> operations, Duration limit) throws ConsulFailure {
     List<Operation> sent = new ArrayList<>(operations);
-    if (mistakes.include(Misbehaviour.EXPECTS_AN_EQUAL_VALUE_TO_ADVANCE_THE_INDEX)) {
+    if (mistakes.include(PlantedBug.EXPECTS_AN_EQUAL_VALUE_TO_ADVANCE_THE_INDEX)) {
       sent.removeIf(each ->
           each instanceof Operation.Delete(String key)
               && operations.stream()
@@ -29,7 +29,7 @@ record MistakenConsul(ConsulApi original, Mistakes mistakes) implements ConsulAp
   @Override
   public String createSession(SessionRequest session, Duration limit) throws ConsulFailure {
     Duration ttl = session.timeToLive();
-    boolean shorter = mistakes.include(Misbehaviour.COUNTS_ON_FOUR_TIMES_THE_SESSION_TTL);
+    boolean shorter = mistakes.include(PlantedBug.COUNTS_ON_FOUR_TIMES_THE_SESSION_TTL);
     return original.createSession(
         new SessionRequest(
             session.name(),

@@ -16,19 +16,18 @@ import java.util.TreeMap;
 final class MistakenKeys {
   private MistakenKeys() {}
 
-  static Observation of(Observation seen, Set<Misbehaviour> planted) {
+  static Observation of(Observation seen, Set<PlantedBug> planted) {
     StoreView store = seen.store();
-    if (planted.contains(Misbehaviour.LETS_NOFAILOVER_STANDBYS_VOTE) && store.isLeader(seen.me())) {
+    if (planted.contains(PlantedBug.LETS_NOFAILOVER_STANDBYS_VOTE) && store.isLeader(seen.me())) {
       SortedMap<String, Member> members = new TreeMap<>(store.members());
       members.replaceAll((_, member) -> promotable(member));
       store = Records.with(store, "members", members);
     }
-    if (planted.contains(Misbehaviour.TAKES_A_SCHEDULED_SWITCHOVER_FOR_DUE)
+    if (planted.contains(PlantedBug.TAKES_A_SCHEDULED_SWITCHOVER_FOR_DUE)
         && store.leader().isEmpty()) {
       store = Records.with(store, "failover", store.failover().map(MistakenKeys::due));
     }
-    if (planted.contains(Misbehaviour.TAKES_A_PAUSED_LEADER_FOR_FENCED)
-        && store.leader().isEmpty()) {
+    if (planted.contains(PlantedBug.TAKES_A_PAUSED_LEADER_FOR_FENCED) && store.leader().isEmpty()) {
       store = Records.with(store, "unfenced", Optional.empty());
     }
     return store.equals(seen.store())

@@ -18,10 +18,10 @@ import java.util.TreeMap;
 
 /** Falsifies the observations of one agent. */
 final class MistakenObservation {
-  private final Set<Misbehaviour> planted;
+  private final Set<PlantedBug> planted;
   private Optional<String> onceByFailsafe = Optional.empty();
 
-  MistakenObservation(Set<Misbehaviour> planted) {
+  MistakenObservation(Set<PlantedBug> planted) {
     this.planted = planted;
   }
 
@@ -29,9 +29,9 @@ final class MistakenObservation {
     PeerReport peers = original.fromPeers();
     onceByFailsafe = peers.failsafeLeader().or(() -> onceByFailsafe);
     boolean free = original.storeReachable() && original.store().leader().isEmpty();
-    boolean noLag = free && planted.contains(Misbehaviour.IGNORES_LAG);
-    boolean noTimelines = free && planted.contains(Misbehaviour.IGNORES_TIMELINES);
-    boolean remembers = planted.contains(Misbehaviour.NEVER_FORGETS_FAILSAFE);
+    boolean noLag = free && planted.contains(PlantedBug.IGNORES_LAG);
+    boolean noTimelines = free && planted.contains(PlantedBug.IGNORES_TIMELINES);
+    boolean remembers = planted.contains(PlantedBug.NEVER_FORGETS_FAILSAFE);
     return new Observation(
         original.now(),
         original.wallClock(),
@@ -60,9 +60,9 @@ final class MistakenObservation {
       return store;
     }
     boolean forgets =
-        planted.contains(Misbehaviour.FORGETS_ITS_VOTE_IN_A_RESTART) && !server.isRunning();
+        planted.contains(PlantedBug.FORGETS_ITS_VOTE_IN_A_RESTART) && !server.isRunning();
     SyncState sync = store.sync();
-    int fewer = planted.contains(Misbehaviour.TAKES_OVER_WITH_ONE_VOTE_TOO_FEW) ? 1 : 0;
+    int fewer = planted.contains(PlantedBug.TAKES_OVER_WITH_ONE_VOTE_TOO_FEW) ? 1 : 0;
     return with(
         store,
         new SyncState(
@@ -94,7 +94,7 @@ final class MistakenObservation {
 
   private LeaseView lease(Observation original) {
     LeaseView lease = original.lease();
-    return planted.contains(Misbehaviour.DEMOTES_AFTER_THE_LEASE_RAN_OUT)
+    return planted.contains(PlantedBug.DEMOTES_AFTER_THE_LEASE_RAN_OUT)
         ? new LeaseView(
             lease.id(),
             lease.demoteBy().plus(MistakenPorts.DELAY),

@@ -15,53 +15,53 @@ import java.util.function.BiFunction;
 
 /** Adds planted mistakes to a policy. */
 final class MistakenPolicy {
-  private static final Map<Misbehaviour, String> REMOVED_RULES = new EnumMap<>(Misbehaviour.class);
-  private static final Map<Misbehaviour, BiFunction<Observation, Decision, Decision>>
-      CHANGED_DECISIONS = new EnumMap<>(Misbehaviour.class);
+  private static final Map<PlantedBug, String> REMOVED_RULES = new EnumMap<>(PlantedBug.class);
+  private static final Map<PlantedBug, BiFunction<Observation, Decision, Decision>>
+      CHANGED_DECISIONS = new EnumMap<>(PlantedBug.class);
 
   static {
-    REMOVED_RULES.put(Misbehaviour.MINDS_NO_OTHER_LEADER, "leadership-lost");
-    REMOVED_RULES.put(Misbehaviour.MINDS_NO_LOST_KEY, "primary-without-key");
-    REMOVED_RULES.put(Misbehaviour.MINDS_NO_UNREACHABLE_STORE, "store-unreachable");
-    REMOVED_RULES.put(Misbehaviour.MINDS_NO_DIVERGED_LOG, "log-diverged");
-    REMOVED_RULES.put(Misbehaviour.MINDS_NO_NEW_LEADER, "following");
-    REMOVED_RULES.put(Misbehaviour.MINDS_NO_DEAD_SERVER, "server-down");
-    REMOVED_RULES.put(Misbehaviour.MINDS_NO_JOB, "job-under-way");
-    REMOVED_RULES.put(Misbehaviour.MINDS_NO_STALLED_JOB, "job-stalled");
-    CHANGED_DECISIONS.put(Misbehaviour.TAKES_THE_KEY_WITHOUT_ASKING, MistakenPolicy::raceAnyway);
+    REMOVED_RULES.put(PlantedBug.MINDS_NO_OTHER_LEADER, "leadership-lost");
+    REMOVED_RULES.put(PlantedBug.MINDS_NO_LOST_KEY, "primary-without-key");
+    REMOVED_RULES.put(PlantedBug.MINDS_NO_UNREACHABLE_STORE, "store-unreachable");
+    REMOVED_RULES.put(PlantedBug.MINDS_NO_DIVERGED_LOG, "log-diverged");
+    REMOVED_RULES.put(PlantedBug.MINDS_NO_NEW_LEADER, "following");
+    REMOVED_RULES.put(PlantedBug.MINDS_NO_DEAD_SERVER, "server-down");
+    REMOVED_RULES.put(PlantedBug.MINDS_NO_JOB, "job-under-way");
+    REMOVED_RULES.put(PlantedBug.MINDS_NO_STALLED_JOB, "job-stalled");
+    CHANGED_DECISIONS.put(PlantedBug.TAKES_THE_KEY_WITHOUT_ASKING, MistakenPolicy::raceAnyway);
     CHANGED_DECISIONS.put(
-        Misbehaviour.TAKES_THE_END_OF_A_LEASE_FOR_THE_END_OF_ITS_LEADER,
+        PlantedBug.TAKES_THE_END_OF_A_LEASE_FOR_THE_END_OF_ITS_LEADER,
         (seen, original) ->
             TakeoverDelay.objection(seen).filter(original.reason()::equals).isPresent()
                 ? raceAnyway(seen, original)
                 : original);
     CHANGED_DECISIONS.put(
-        Misbehaviour.LETS_NOFAILOVER_STANDBYS_VOTE,
+        PlantedBug.LETS_NOFAILOVER_STANDBYS_VOTE,
         (_, original) ->
             original.rule().equals("leader-race")
                 ? without(original, Action.Follow.class)
                 : original);
-    CHANGED_DECISIONS.put(Misbehaviour.PROMOTES_BEFORE_THE_SYNC_KEY, MistakenPolicy::promoteAtOnce);
+    CHANGED_DECISIONS.put(PlantedBug.PROMOTES_BEFORE_THE_SYNC_KEY, MistakenPolicy::promoteAtOnce);
     CHANGED_DECISIONS.put(
-        Misbehaviour.KEEPS_NAMES_FROM_THE_SERVER,
+        PlantedBug.KEEPS_NAMES_FROM_THE_SERVER,
         (_, original) -> without(original, Action.SetSynchronousNames.class));
     CHANGED_DECISIONS.put(
-        Misbehaviour.WRITES_THE_SYNC_KEY_BEFORE_THE_NAMES, MistakenSynchronousSteps::keyFirst);
+        PlantedBug.WRITES_THE_SYNC_KEY_BEFORE_THE_NAMES, MistakenSynchronousSteps::keyFirst);
     CHANGED_DECISIONS.put(
-        Misbehaviour.TAKES_THE_NAMES_BEFORE_THE_SYNC_KEY, MistakenSynchronousSteps::namesFirst);
+        PlantedBug.TAKES_THE_NAMES_BEFORE_THE_SYNC_KEY, MistakenSynchronousSteps::namesFirst);
     CHANGED_DECISIONS.put(
-        Misbehaviour.HANDS_OVER_BEFORE_THE_SERVER_STOPPED, MistakenPolicy::releaseFirst);
+        PlantedBug.HANDS_OVER_BEFORE_THE_SERVER_STOPPED, MistakenPolicy::releaseFirst);
   }
 
   private MistakenPolicy() {}
 
-  static Policy of(HaPolicy standard, Set<Misbehaviour> planted) {
+  static Policy of(HaPolicy standard, Set<PlantedBug> planted) {
     HaPolicy remaining = standard;
-    for (Map.Entry<Misbehaviour, String> rule : REMOVED_RULES.entrySet()) {
+    for (Map.Entry<PlantedBug, String> rule : REMOVED_RULES.entrySet()) {
       remaining = planted.contains(rule.getKey()) ? remaining.without(rule.getValue()) : remaining;
     }
     Policy policy = remaining;
-    for (Map.Entry<Misbehaviour, BiFunction<Observation, Decision, Decision>> change :
+    for (Map.Entry<PlantedBug, BiFunction<Observation, Decision, Decision>> change :
         CHANGED_DECISIONS.entrySet()) {
       policy = planted.contains(change.getKey()) ? changed(policy, change.getValue()) : policy;
     }

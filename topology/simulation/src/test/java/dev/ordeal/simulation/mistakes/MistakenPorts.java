@@ -24,7 +24,7 @@ final class MistakenPorts {
   static final Duration DELAY = Duration.ofSeconds(5);
   private static final Duration START_LIMIT = Duration.ofDays(1);
 
-  private final Set<Misbehaviour> planted;
+  private final Set<PlantedBug> planted;
   private final AgentParts original;
   private final Dcs dcs;
   private final Postgres postgres;
@@ -33,7 +33,7 @@ final class MistakenPorts {
   private boolean guardStopped;
   private boolean primary;
 
-  MistakenPorts(Set<Misbehaviour> planted, AgentParts original) {
+  MistakenPorts(Set<PlantedBug> planted, AgentParts original) {
     this.planted = planted;
     this.original = original;
     this.dcs = InterceptedPort.on(Dcs.class, original.dcs(), storeInterceptors());
@@ -59,7 +59,7 @@ final class MistakenPorts {
     boolean stops =
         decision.actions().stream()
             .anyMatch(each -> each instanceof Action.Demote || each instanceof Action.HandOver);
-    if (stops && planted.contains(Misbehaviour.STOPS_THE_GUARDIAN_BEFORE_THE_SERVER)) {
+    if (stops && planted.contains(PlantedBug.STOPS_THE_GUARDIAN_BEFORE_THE_SERVER)) {
       guardStopped = true;
       original.guard().release();
     }
@@ -68,11 +68,11 @@ final class MistakenPorts {
 
   private Map<String, InterceptedPort.Interceptor> storeInterceptors() {
     Map<String, InterceptedPort.Interceptor> interceptors = new HashMap<>();
-    if (planted.contains(Misbehaviour.RENEWS_FROM_A_STALE_READ)) {
+    if (planted.contains(PlantedBug.RENEWS_FROM_A_STALE_READ)) {
       interceptors.put("read", (_, invocation) -> readOrLast(invocation));
       interceptors.put("renewLease", (_, invocation) -> renewedOrLeading(invocation));
     }
-    if (planted.contains(Misbehaviour.TAKES_A_LOST_ANSWER_FOR_NOT_DONE)) {
+    if (planted.contains(PlantedBug.TAKES_A_LOST_ANSWER_FOR_NOT_DONE)) {
       interceptors.put("releaseLeaderKey", (_, invocation) -> releasedOrPrimaryAgain(invocation));
       interceptors.put("handLeaderKey", (_, invocation) -> releasedOrPrimaryAgain(invocation));
     }
@@ -114,7 +114,7 @@ final class MistakenPorts {
 
   private Map<String, InterceptedPort.Interceptor> serverInterceptors() {
     Map<String, InterceptedPort.Interceptor> interceptors = new HashMap<>();
-    if (planted.contains(Misbehaviour.STOPS_THE_GUARDIAN_BEFORE_THE_SERVER)) {
+    if (planted.contains(PlantedBug.STOPS_THE_GUARDIAN_BEFORE_THE_SERVER)) {
       for (String call : new String[] {"startAsPrimary", "promote"}) {
         interceptors.put(
             call,
@@ -124,7 +124,7 @@ final class MistakenPorts {
             });
       }
     }
-    if (planted.contains(Misbehaviour.TAKES_THE_RECEIVED_TIMELINE_FOR_ITS_OWN)) {
+    if (planted.contains(PlantedBug.TAKES_THE_RECEIVED_TIMELINE_FOR_ITS_OWN)) {
       Optional<WalComparison> continues = Optional.of(WalComparison.CONTINUES);
       interceptors.put(
           "compareWal",
@@ -133,7 +133,7 @@ final class MistakenPorts {
             return answer.equals(Optional.empty()) ? continues : answer;
           });
     }
-    if (planted.contains(Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE)) {
+    if (planted.contains(PlantedBug.KEEPS_WRITING_WITHOUT_LEASE)) {
       for (String call : List.of("bootstrap", "startAsPrimary", "promote", "startAsReplica")) {
         interceptors.put(
             call,
@@ -153,7 +153,7 @@ final class MistakenPorts {
             return primary ? null : invocation.proceed();
           });
     }
-    if (planted.contains(Misbehaviour.KEEPS_FRAGMENTS)) {
+    if (planted.contains(PlantedBug.KEEPS_FRAGMENTS)) {
       interceptors.put("removeFragments", (_, _) -> List.of());
     }
     return interceptors;
@@ -161,16 +161,16 @@ final class MistakenPorts {
 
   private Map<String, InterceptedPort.Interceptor> guardianInterceptors() {
     Map<String, InterceptedPort.Interceptor> interceptors = new HashMap<>();
-    if (planted.contains(Misbehaviour.STOPS_THE_GUARDIAN_BEFORE_THE_SERVER)) {
+    if (planted.contains(PlantedBug.STOPS_THE_GUARDIAN_BEFORE_THE_SERVER)) {
       interceptors.put("allowUntil", (_, invocation) -> guardStopped ? null : invocation.proceed());
     }
-    if (planted.contains(Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE)) {
+    if (planted.contains(PlantedBug.KEEPS_WRITING_WITHOUT_LEASE)) {
       interceptors.put("allowUntil", (_, _) -> null);
     }
-    if (planted.contains(Misbehaviour.MINDS_NO_OTHER_LEADER)) {
+    if (planted.contains(PlantedBug.MINDS_NO_OTHER_LEADER)) {
       interceptors.put("forbidPromotion", (_, _) -> null);
     }
-    if (planted.contains(Misbehaviour.DEMOTES_AFTER_THE_LEASE_RAN_OUT)) {
+    if (planted.contains(PlantedBug.DEMOTES_AFTER_THE_LEASE_RAN_OUT)) {
       interceptors.put(
           "allowUntil",
           (arguments, _) -> {

@@ -22,7 +22,7 @@ final class MistakenZooKeeper implements ZooKeeperApi {
 
   @Override
   public Connection resume(Session session, Duration limit) throws MemberFailure {
-    return mistakes.include(Misbehaviour.OPENS_A_NEW_SESSION_FOR_A_NEW_CONNECTION)
+    return mistakes.include(PlantedBug.OPENS_A_NEW_SESSION_FOR_A_NEW_CONNECTION)
         ? open(session.timeout(), limit)
         : new MistakenConnection(member.resume(session, limit), mistakes);
   }
@@ -35,7 +35,7 @@ final class MistakenZooKeeper implements ZooKeeperApi {
   private record MistakenConnection(Connection original, Mistakes mistakes) implements Connection {
     @Override
     public Outcome multi(List<Operation> operations, Duration limit) throws MemberFailure {
-      if (mistakes.include(Misbehaviour.TRUSTS_A_ZOOKEEPER_MEMBER_ALONE)
+      if (mistakes.include(PlantedBug.TRUSTS_A_ZOOKEEPER_MEMBER_ALONE)
           && onlyConfirms(operations)) {
         // The member answers the read by itself, and the transaction is left out.
         original.read(List.of(), List.of(), limit);

@@ -31,15 +31,15 @@ import java.util.function.UnaryOperator;
 /** The mistakes planted into an environment. */
 final class Mistakes {
 
-  private final Set<Misbehaviour> planted;
+  private final Set<PlantedBug> planted;
 
-  Mistakes(Set<Misbehaviour> planted) {
-    this.planted = EnumSet.noneOf(Misbehaviour.class);
+  Mistakes(Set<PlantedBug> planted) {
+    this.planted = EnumSet.noneOf(PlantedBug.class);
     this.planted.addAll(planted);
   }
 
-  boolean include(Misbehaviour misbehaviour) {
-    return planted.contains(misbehaviour);
+  boolean include(PlantedBug bug) {
+    return planted.contains(bug);
   }
 
   /** A part of the same type, with the mistakes that concern it. */
@@ -49,22 +49,22 @@ final class Mistakes {
       case LocalQueries queries -> in(queries);
       case KeyValueStore store -> in(store);
       case ZooKeeperApi api -> new MistakenZooKeeper(api, this);
-      case ConsulApi api when include(Misbehaviour.KEEPS_THE_SESSION_BEHAVIOR_RELEASE) ->
+      case ConsulApi api when include(PlantedBug.KEEPS_THE_SESSION_BEHAVIOR_RELEASE) ->
           ReleasingSessions.in(api);
       case ConsulApi api -> new MistakenConsul(api, this);
-      case SimulatedStore.Client client when include(Misbehaviour.KEEPS_ONE_STORE_ENDPOINT) ->
+      case SimulatedStore.Client client when include(PlantedBug.KEEPS_ONE_STORE_ENDPOINT) ->
           Records.with(client, "members", client.members().subList(0, 1));
-      case Sessions sessions when include(Misbehaviour.REPEATS_COMMITS_OF_UNKNOWN_OUTCOME) ->
+      case Sessions sessions when include(PlantedBug.REPEATS_COMMITS_OF_UNKNOWN_OUTCOME) ->
           (Sessions) (entry, limit) -> new RepeatingSession(() -> sessions.open(entry, limit));
-      case EnvironmentPlan plan when include(Misbehaviour.ROUTES_TO_ANY_SERVER) ->
+      case EnvironmentPlan plan when include(PlantedBug.ROUTES_TO_ANY_SERVER) ->
           withProxies(plan, "check", ProxyPlan.Check.TCP);
-      case EnvironmentPlan plan when include(Misbehaviour.LEAVES_OLD_SESSIONS_OPEN) ->
+      case EnvironmentPlan plan when include(PlantedBug.LEAVES_OLD_SESSIONS_OPEN) ->
           withProxies(plan, "shutdownSessions", false);
-      case ConfigurationWriter writer when include(Misbehaviour.LOSES_ACKNOWLEDGED_WRITES) ->
+      case ConfigurationWriter writer when include(PlantedBug.LOSES_ACKNOWLEDGED_WRITES) ->
           withLocalCommits(writer);
-      case WalFolder folder when include(Misbehaviour.ARCHIVES_NO_SKIPPED_TIMELINE) ->
+      case WalFolder folder when include(PlantedBug.ARCHIVES_NO_SKIPPED_TIMELINE) ->
           InterceptedPort.on(WalFolder.class, folder, Map.of("queueHistory", (_, _) -> null));
-      case WalArchive archive when include(Misbehaviour.ARCHIVES_NO_SKIPPED_TIMELINE) ->
+      case WalArchive archive when include(PlantedBug.ARCHIVES_NO_SKIPPED_TIMELINE) ->
           InterceptedPort.on(WalArchive.class, archive, Map.of("isUsed", (_, _) -> false));
       default -> part;
     };
@@ -121,18 +121,18 @@ final class Mistakes {
   /** Adds the planted mistakes to one agent's queries of its server. */
   private LocalQueries in(LocalQueries original) {
     LocalQueries queries = original;
-    if (include(Misbehaviour.VOTES_WITH_THE_REPLAYED_POSITION)) {
+    if (include(PlantedBug.VOTES_WITH_THE_REPLAYED_POSITION)) {
       queries = withStatus(queries, Mistakes::receivedAsReplayed);
     }
-    if (include(Misbehaviour.TAKES_THE_RECEIVED_TIMELINE_FOR_ITS_OWN)) {
+    if (include(PlantedBug.TAKES_THE_RECEIVED_TIMELINE_FOR_ITS_OWN)) {
       queries = withStatus(queries, Mistakes::onReceivedTimeline);
     }
-    if (include(Misbehaviour.VOTES_BEFORE_THE_RECEIVER_STOPPED)) {
+    if (include(PlantedBug.VOTES_BEFORE_THE_RECEIVER_STOPPED)) {
       queries =
           InterceptedPort.on(
               LocalQueries.class, queries, Map.of("sleepsWithoutUpstream", (_, _) -> true));
     }
-    if (include(Misbehaviour.IGNORES_THE_CHECKPOINTER)) {
+    if (include(PlantedBug.IGNORES_THE_CHECKPOINTER)) {
       queries =
           InterceptedPort.on(
               LocalQueries.class,
@@ -156,7 +156,7 @@ final class Mistakes {
 
   /** Adds the planted mistakes to one agent's transactions. */
   private KeyValueStore in(KeyValueStore original) {
-    return include(Misbehaviour.TAKES_OVER_WITHOUT_COMPARING_SYNC)
+    return include(PlantedBug.TAKES_OVER_WITHOUT_COMPARING_SYNC)
         ? UncomparedSync.in(original)
         : original;
   }

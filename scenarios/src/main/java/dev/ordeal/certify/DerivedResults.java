@@ -21,9 +21,9 @@ import java.util.stream.DoubleStream;
  * Computes the results of a certification from its plan and its trials. A certificate gets its
  * results here when it is signed, and again when it is verified.
  */
-public record Derivation(
+public record DerivedResults(
     List<Certification.Objective> objectives, List<InEveryTrial> inEveryTrial) {
-  public Derivation {
+  public DerivedResults {
     objectives = List.copyOf(objectives);
     inEveryTrial = List.copyOf(inEveryTrial);
   }
@@ -40,7 +40,7 @@ public record Derivation(
    * @param placeOfTrial the file, line and column of a trial by its number, counted from 1
    * @throws UnreadableEvidence when plan or trials contradict themselves or each other
    */
-  static Derivation of(
+  static DerivedResults of(
       CertificationState.Content content,
       Units units,
       boolean testsIndependence,
@@ -104,7 +104,7 @@ public record Derivation(
         }
       }
     }
-    return new Derivation(objectives, inEveryTrial);
+    return new DerivedResults(objectives, inEveryTrial);
   }
 
   static UnreadableEvidence contradiction(String place, String what) {

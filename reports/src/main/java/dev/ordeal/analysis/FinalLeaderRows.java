@@ -13,9 +13,9 @@ import java.util.TreeMap;
  * @param rows by writer; a writer whose rows were not read is missing, as are rows of a server in
  *     recovery, which may not have replayed all commits yet
  */
-public record HeldAtTheEnd(String leader, SortedMap<String, Event.FinalRows> rows) {
+public record FinalLeaderRows(String leader, SortedMap<String, Event.FinalRows> rows) {
   /** Empty if no node held the key at the end. */
-  public static Optional<HeldAtTheEnd> of(Run run) {
+  public static Optional<FinalLeaderRows> of(Run run) {
     return run.leaders()
         .last()
         .map(leader -> {
@@ -25,7 +25,7 @@ public record HeldAtTheEnd(String leader, SortedMap<String, Event.FinalRows> row
               .filter(each -> each.node().equals(leader))
               .filter(each -> !wasInRecovery(run, leader, each.atNs()))
               .forEach(each -> rows.put(each.writer(), each));
-          return new HeldAtTheEnd(leader, rows);
+          return new FinalLeaderRows(leader, rows);
         });
   }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A mistake planted into a simulated environment, to prove that a check detects it. */
-public enum Misbehaviour implements Decorator {
+public enum PlantedBug implements Decorator {
   // ---- mistakes outside the agents
 
   /** Neither the agent nor the guardian stops a primary that has lost its lease. */
@@ -136,11 +136,11 @@ public enum Misbehaviour implements Decorator {
 
   private final Optional<StoreKind> store;
 
-  Misbehaviour() {
+  PlantedBug() {
     this.store = Optional.empty();
   }
 
-  Misbehaviour(StoreKind store) {
+  PlantedBug(StoreKind store) {
     this.store = Optional.of(store);
   }
 

@@ -14,7 +14,7 @@ import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.environment.running.Sessions.Entry;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.simulation.mistakes.Misbehaviour;
+import dev.ordeal.simulation.mistakes.PlantedBug;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -22,14 +22,14 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** A mistake has a visible effect only where it is planted. */
-final class MisbehaviourTest {
+final class PlantedBugTest {
   @Test
   void a_primary_without_its_lease_goes_on_writing_only_where_that_is_planted() {
     SimulationTestSupport.run(
         "three-nodes",
         (world, environment) ->
             assertThat(bothCommit(world, environment)).as("two writers").isTrue(),
-        Misbehaviour.KEEPS_WRITING_WITHOUT_LEASE);
+        PlantedBug.KEEPS_WRITING_WITHOUT_LEASE);
     SimulationTestSupport.run(
         "three-nodes",
         (world, environment) ->
@@ -68,7 +68,7 @@ final class MisbehaviourTest {
     SimulationTestSupport.run(
         "three-nodes-synchronous",
         (world, environment) -> assertThat(missing(world, environment)).isPositive(),
-        Misbehaviour.LOSES_ACKNOWLEDGED_WRITES);
+        PlantedBug.LOSES_ACKNOWLEDGED_WRITES);
     SimulationTestSupport.run(
         "three-nodes-synchronous",
         (world, environment) -> assertThat(missing(world, environment)).isZero());
@@ -113,7 +113,7 @@ final class MisbehaviourTest {
     SimulationTestSupport.run(
         "three-nodes",
         (world, environment) -> assertThat(refusedAsReadOnly(environment)).isPositive(),
-        Misbehaviour.ROUTES_TO_ANY_SERVER);
+        PlantedBug.ROUTES_TO_ANY_SERVER);
     SimulationTestSupport.run(
         "three-nodes", (world, environment) -> assertThat(refusedAsReadOnly(environment)).isZero());
   }
@@ -132,7 +132,7 @@ final class MisbehaviourTest {
         "three-nodes",
         (world, environment) ->
             assertThat(errorOfOldSession(world, environment)).isEqualTo("timeout"),
-        Misbehaviour.LEAVES_OLD_SESSIONS_OPEN);
+        PlantedBug.LEAVES_OLD_SESSIONS_OPEN);
     SimulationTestSupport.run(
         "three-nodes",
         (world, environment) ->

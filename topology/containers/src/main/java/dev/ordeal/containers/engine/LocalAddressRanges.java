@@ -16,13 +16,13 @@ import java.util.Optional;
  * of an environment must avoid. A network there would cut the machine off from them, or lead
  * Ordeal's connections to real servers.
  */
-public final class MachineRanges {
+public final class LocalAddressRanges {
   private static final Path ROUTES = Path.of("/proc/net/route");
 
   /** Shorter prefixes are default routes, also those that VPNs split into halves. */
   private static final int SHORTEST_PREFIX = 8;
 
-  private MachineRanges() {}
+  private LocalAddressRanges() {}
 
   /** A range of this machine that overlaps {@code range}. */
   public static Optional<Ipv4Range> overlapping(Ipv4Range range) {

@@ -6,11 +6,11 @@ import dev.ordeal.containers.addresses.Ipv4Range;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class MachineRangesTest {
+class LocalAddressRangesTest {
   @Test
   void every_route_counts_but_the_default_ones() {
     assertThat(
-            MachineRanges.routes(
+            LocalAddressRanges.routes(
                 List.of(
                     "Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\tMTU",
                     "eth0\t00000000\t010912C6\t0003\t0\t0\t0\t00000000\t0",
@@ -21,6 +21,6 @@ class MachineRangesTest {
 
   @Test
   void the_range_of_an_interface_is_taken() {
-    assertThat(MachineRanges.overlapping(Ipv4Range.parse("127.0.0.0/24"))).isPresent();
+    assertThat(LocalAddressRanges.overlapping(Ipv4Range.parse("127.0.0.0/24"))).isPresent();
   }
 }

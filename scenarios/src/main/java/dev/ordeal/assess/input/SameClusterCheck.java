@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks that the configuration files given to {@code assess} describe the same cluster. */
-public final class OneCluster {
+public final class SameClusterCheck {
   private static final Pattern REMOTE_ADDRESS = Pattern.compile("(?!127\\.|0\\.)\\d+(\\.\\d+){3}");
 
   /** All nodes of the copy get the local settings of one file. */
   private static final List<String> DECISIVE =
       List.of("postgresql.parameters.synchronous_commit", "postgresql.use_pg_rewind");
 
-  private OneCluster() {}
+  private SameClusterCheck() {}
 
   /** Reports at most one problem. */
   public static void check(List<UserFile> files, Problems problems) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The allowed dependencies between packages, checked on the compiled classes. */
 @AnalyzeClasses(packages = "dev.ordeal", importOptions = MainClasses.class)
-class WallsTest {
+class PackageDependenciesTest {
   @ArchTest
   static final ArchRule the_foundation_depends_on_no_higher_layer =
       noClasses()
