@@ -129,13 +129,14 @@ final class PatroniImport {
     store
         .kind()
         .ifPresent(kind -> {
-          Optional<String> own = environment.text("store.kind");
-          if (own.filter(other -> !other.equals(kind)).isPresent()) {
+          Optional<String> own = environment.storeKind();
+          boolean differs = own.isPresent() && !own.get().equals(kind);
+          if (differs) {
             result.note(
                 "it is written for %s, but the environment file has %s; set `store: { kind: %s }` there"
                     .formatted(kind, own.get(), kind));
           }
-          if (!store.isDefaultKind() || environment.sets("based-on")) {
+          if (!differs && (!store.isDefaultKind() || environment.sets("based-on"))) {
             result.take("store.kind", store.settings().position(), kind, "store " + kind);
           }
         });

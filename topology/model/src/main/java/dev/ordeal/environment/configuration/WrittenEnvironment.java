@@ -24,6 +24,17 @@ record WrittenEnvironment(LocatedNode.Mapping root) {
         : Optional.empty();
   }
 
+  /** The kind of store that it names, or etcd if it has settings that suit only that one. */
+  Optional<String> storeKind() {
+    boolean configuresEtcd =
+        Stream.of("store.heartbeat", "store.election-timeout", "store.pre-vote", "versions.etcd")
+                .anyMatch(this::sets)
+            || Stream.of("store.image", "store.members")
+                .flatMap(path -> root.at(path).stream())
+                .anyMatch(value -> PatroniYaml.joined(value).contains("etcd"));
+    return text("store.kind").or(() -> Optional.of("etcd").filter(_ -> configuresEtcd));
+  }
+
   /** The keys of the mapping under {@code path}. */
   Set<String> keysOf(String path) {
     return entries(root.at(path)).map(entry -> entry.key().text()).collect(Collectors.toSet());

@@ -98,4 +98,24 @@ class ImportedFilesTest {
         .isNotEmpty()
         .noneMatch(note -> note.contains("written for"));
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "store: { heartbeat: 50ms }",
+        "store: { election-timeout: 2s }",
+        "store: { pre-vote: off }",
+        "store: { image: 'quay.io/coreos/etcd:v3.5.0' }",
+        "store: { members: [etcd1] }",
+        "versions: { etcd: '3.5' }"
+      })
+  void an_environment_that_configures_etcd_keeps_it(String setting, @TempDir Path folder)
+      throws IOException {
+    Files.writeString(folder.resolve("patroni.yml"), "scope: shop\nconsul: { host: localhost }\n");
+
+    var read = ConfiguredPlan.of(folder, "agent: { configuration-file: patroni.yml }\n" + setting);
+
+    assertThat(read.plan().store().kind()).isEqualTo(StoreKind.ETCD);
+    assertThat(read.notes()).anyMatch(note -> note.contains("written for consul"));
+  }
 }
