@@ -1,5 +1,6 @@
 package dev.ordeal.agent.policy.model;
 
+import dev.ordeal.names.Lsn;
 import java.util.Optional;
 
 /**
@@ -10,9 +11,11 @@ import java.util.Optional;
  * @param timeline of the replica; 0 until it is known
  * @param leader empty unless the replica was seen to switch to it while it followed the leader that
  *     had claimed it
+ * @param replayed the position in the last cycle, if the replica had another source by then
  */
-public record TimelineOrigin(int timeline, Optional<String> leader) {
-  public static final TimelineOrigin UNKNOWN = new TimelineOrigin(0, Optional.empty());
+public record TimelineOrigin(int timeline, Optional<String> leader, Optional<Lsn> replayed) {
+  public static final TimelineOrigin UNKNOWN =
+      new TimelineOrigin(0, Optional.empty(), Optional.empty());
 
   /** The origin after {@code seen}. A job may replace the WAL. */
   public static TimelineOrigin after(Observation seen) {
@@ -21,15 +24,28 @@ public record TimelineOrigin(int timeline, Optional<String> leader) {
     }
     TimelineOrigin before = seen.memory().server().timelineOrigin();
     int own = seen.server().wal().timeline().orElse(before.timeline);
-    if (own == before.timeline) {
-      return before;
-    }
     Optional<String> source = seen.server().replication().upstream().map(Upstream::name);
+    if (own == before.timeline) {
+      return source.equals(before.leader)
+          ? before
+          : before.elsewhere(seen.server().wal().replayed());
+    }
     Optional<String> lastLeader =
         seen.store().leader().map(LeaderKey::name).or(() -> seen.record().leaderName());
     boolean isOfLeader =
-        before.timeline > 0 && own == seen.newestTimeline() && source.equals(lastLeader);
-    return new TimelineOrigin(own, source.filter(_ -> isOfLeader));
+        seen.storeReachable()
+            && before.timeline > 0
+            && own == seen.newestTimeline()
+            && source.equals(lastLeader);
+    return new TimelineOrigin(own, source.filter(_ -> isOfLeader), Optional.empty());
+  }
+
+  /**
+   * A source whose WAL can be replayed is on the same timeline, so the origin no longer matters.
+   */
+  private TimelineOrigin elsewhere(Optional<Lsn> now) {
+    return new TimelineOrigin(
+        timeline, leader.filter(_ -> replayed.isEmpty() || replayed.equals(now)), now);
   }
 
   /**
@@ -42,6 +58,8 @@ public record TimelineOrigin(int timeline, Optional<String> leader) {
     return seen.storeReachable()
         && seen.server().wal().timeline().equals(number)
         && seen.newestTimeline() == timeline
+        && replayed.isPresent()
+        && replayed.equals(seen.server().wal().replayed())
         && leader
             .filter(name -> !seen.store().isLeader(name))
             .flatMap(seen.store()::member)

@@ -20,7 +20,10 @@ class TimelineOriginTest {
   }
 
   private static Seen ledByAnother(Seen seen) {
-    return seen.ledBy("node3").primaryOn(2, "node3");
+    return seen.ledBy("node3")
+        .primaryOn(2, "node3")
+        .upstream(Optional.of(new Upstream("node3", "node3", 5432, Optional.empty())))
+        .nextCycle(Duration.ZERO);
   }
 
   @Test
@@ -49,5 +52,19 @@ class TimelineOriginTest {
 
     Seen fromArchive = switched(Seen.replica().upstream(Optional.empty()));
     assertThat(isDuplicated(ledByAnother(fromArchive))).isFalse();
+  }
+
+  @Test
+  void a_replica_without_the_store_may_receive_the_timeline_through_the_former_leader() {
+    Observation cutOff =
+        Seen.replica().nextCycle(Duration.ZERO).claimed(2, 10).timeline(2).storeUnreachable().now();
+    assertThat(TimelineOrigin.after(cutOff).leader()).isEmpty();
+  }
+
+  @Test
+  void a_replica_that_replays_the_wal_of_the_new_leader_is_on_its_timeline() {
+    Seen advancing = ledByAnother(switched(Seen.replica())).at(2000);
+    assertThat(isDuplicated(advancing)).isFalse();
+    assertThat(isDuplicated(advancing.nextCycle(Duration.ZERO).nextCycle(Duration.ZERO))).isFalse();
   }
 }
