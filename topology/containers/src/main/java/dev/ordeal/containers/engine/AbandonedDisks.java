@@ -15,6 +15,7 @@ import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Thaws the disks whose {@link DiskKeeper} was killed; their members could never be removed. */
@@ -87,22 +88,28 @@ record AbandonedDisks(ContainerEngine engine, World world) {
         .isEmpty();
   }
 
+  private void thaw(String volume) {
+    String name = ContainerNames.unique("thaw");
+    thaw(volume, name, ContainerEngine.labels(name));
+  }
+
   /**
+   * Thaws the disk from a new container with this name and these labels.
+   *
    * @throws EnvironmentFailed if the disk may still be frozen
    */
-  void thaw(String volume) {
+  void thaw(String volume, String name, Map<String, String> labels) {
     Mount mount =
         new Mount()
             .withType(MountType.VOLUME)
             .withSource(volume)
             .withTarget("/disk")
             .withVolumeOptions(new VolumeOptions().withNoCopy(true));
-    String name = ContainerNames.unique("thaw");
     engine
         .client()
         .createContainerCmd(DiskKeeper.IMAGE)
         .withName(name)
-        .withLabels(ContainerEngine.labels(name))
+        .withLabels(labels)
         .withEntrypoint("sleep", "infinity")
         .withHostConfig(
             HostConfig.newHostConfig()

@@ -7,6 +7,7 @@ import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.world.RealWorld;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AbandonedDisksTest {
@@ -18,7 +19,7 @@ class AbandonedDisksTest {
   void a_disk_that_stays_frozen_is_reported() {
     engine.exitWith(1, "fsfreeze: /disk: unfreeze failed: Operation not permitted\n");
 
-    assertThatThrownBy(() -> disks.thaw("node1-data"))
+    assertThatThrownBy(() -> disks.thaw("node1-data", "thaw", Map.of()))
         .isInstanceOf(EnvironmentFailed.class)
         .hasMessageContainingAll("node1-data", "Operation not permitted");
     assertThat(calls.getLast()).startsWith("removeContainer");
@@ -28,7 +29,7 @@ class AbandonedDisksTest {
   void a_disk_that_is_not_frozen_needs_no_thaw() {
     engine.exitWith(1, "fsfreeze: /disk: unfreeze failed: Invalid argument\n");
 
-    disks.thaw("node1-data");
+    disks.thaw("node1-data", "thaw", Map.of());
 
     assertThat(calls).anyMatch(call -> call.endsWith("fsfreeze --unfreeze /disk"));
   }
