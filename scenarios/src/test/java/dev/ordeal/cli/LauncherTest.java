@@ -59,7 +59,8 @@ class LauncherTest {
   private void writeJava(String folder, String commands) throws IOException {
     writeProgram(
         folder + "/bin/java",
-        "if [[ $* == *CommandNeeds ]]; then cat >/dev/null; echo needs $NEEDS; [ -n \"$NEEDS\" ]; exit; fi\n"
+        "if [[ $* == *CommandNeeds ]]; then cat >/dev/null; echo needs $NEEDS; [ -n \"$NEEDS\" ];"
+            + " exit; fi\n"
             + commands);
   }
 
@@ -253,14 +254,19 @@ class LauncherTest {
   void a_scenario_with_many_idle_clients_gets_a_small_young_generation() throws Exception {
     writeJava("jdk", "echo \"$*\"");
     String scenario =
-        "scenario: x\nenvironment: three-nodes\nsteps: [wait: 1s]\nworkload: { writes: 1/s, idle-clients: %d }"
+        "scenario: x\n"
+            + "environment: three-nodes\n"
+            + "steps: [wait: 1s]\n"
+            + "workload: { writes: 1/s, idle-clients: %d }"
             + PROMISES;
     Path many = Files.writeString(home.resolve("many.yaml"), scenario.formatted(100));
     Path few = Files.writeString(home.resolve("few.yaml"), scenario.formatted(20));
     Path objective =
         Files.writeString(
             home.resolve("goal.yaml"),
-            "objective: x\nscenarios: [few.yaml, many.yaml]\npromises: { writes-out: { at-most: 30s, in: 90% } }");
+            "objective: x\n"
+                + "scenarios: [few.yaml, many.yaml]\n"
+                + "promises: { writes-out: { at-most: 30s, in: 90% } }");
     Map<String, String> here = Map.of("ORDEAL_WHERE", "here");
 
     for (String arguments :
