@@ -59,6 +59,8 @@ class CompositionTest {
           "PatroniKeys",
           "PatroniStore",
           "DerivedEnvironment",
+          // An import does not replace a store that the environment file configures.
+          "WrittenEnvironment",
           // `adopt` recognizes the kind of store in the user's Compose file.
           "ServiceKind",
           // A survey recognizes it in the running copy.
