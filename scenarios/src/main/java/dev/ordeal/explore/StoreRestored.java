@@ -65,15 +65,15 @@ record StoreRestored(boolean empty, boolean excusesAgents) implements ScheduleKi
 
   /**
    * The draft without the promises that no agent can keep if a snapshot is restored while one node
-   * has been cut off from the store and the others are down. If they fail before it has asked them,
-   * it sees only an outage.
+   * has been down or cut off from the store, and the others fail before it has asked them. That
+   * node sees only an outage.
    */
   static DraftScenario excusedIfUnnoticed(DraftScenario draft) {
     List<DraftStep> steps = draft.steps();
     boolean mayBeUnnoticed =
         steps.stream().anyMatch(step -> step.verb().equals(SNAPSHOT))
-            && steps.stream().anyMatch(StoreRestored::cutsStore)
-            && steps.stream().filter(StoreRestored::stopsNode).count() > 1;
+            && steps.stream().filter(step -> stopsNode(step) || cutsStore(step)).count()
+                >= draft.environment().plan().nodes().size();
     if (!mayBeUnnoticed) {
       return draft;
     }
