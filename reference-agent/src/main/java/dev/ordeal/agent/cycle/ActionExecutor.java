@@ -353,10 +353,19 @@ final class ActionExecutor {
 
   /**
    * Whether a server stopped for a restart may start as a primary. A frozen agent may receive the
-   * store's answer long after its lease has expired. In maintenance mode a primary needs no key.
+   * store's answer long after its lease has expired. In maintenance mode a primary needs no key,
+   * unless another node has taken it during the stop.
    */
   private boolean mayLeadAgain(Observation seen) {
-    return seen.settings().paused() || rewriteKeyAndGuard(seen.me()) && isBeforeFence();
+    boolean isReplaced =
+        cycle
+            .store()
+            .leader()
+            .filter(key -> !seen.store().isLeader(key.name()))
+            .filter(key -> !key.name().equals(seen.me()))
+            .isPresent();
+    return (seen.settings().paused() && !isReplaced)
+        || (rewriteKeyAndGuard(seen.me()) && isBeforeFence());
   }
 
   /** The job may be replaced, or the agent stopped, while {@code condition} waits for the store. */

@@ -34,7 +34,7 @@ final class MemberValue {
       Map<String, Map<String, String>> pendingRestart,
       Optional<NodeSnapshot.ScheduledRestart> scheduledRestart) {
     Server server = seen.server();
-    Map<String, Object> value = basic(addresses, server.state(), role, seen.settings());
+    Map<String, Object> value = basic(addresses, state(seen), role, seen.settings());
     if (seen.isNamedLeader()
         && !server.isRunning()
         && seen.store().member(seen.me()).filter(before -> !before.marksName()).isPresent()) {
@@ -70,6 +70,13 @@ final class MemberValue {
       positions(value, server, seen.settings().hasArchive());
     }
     return value;
+  }
+
+  /** The other members take a stopped server for one that accepts no writes until it is elected. */
+  private static ServerState state(Observation seen) {
+    boolean restarts = seen.job().filter(job -> job.kind() == Job.Kind.RESTART).isPresent();
+    ServerState state = seen.server().state();
+    return restarts && state == ServerState.STOPPED ? ServerState.RESTARTING : state;
   }
 
   /** The fields that every value has, also the last one of an agent that exits. */
