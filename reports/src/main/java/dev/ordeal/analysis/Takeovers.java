@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /**
  * Classifies a direct change of the leader key between two nodes: a legitimate fast failover, or a
  * stolen key. The run must have that feature; the commits of the former leader must have paused for
- * half of its timeout, the time after which a ballot is opened; and it must commit nothing on that
- * timeline which was sent after the change.
+ * half of its timeout, the time after which a ballot is opened, or one must have waited for all of
+ * it; and it must commit nothing on that timeline which was sent after the change.
  *
  * <p>Limits: if steps change the settings, the feature counts as on in the whole run, with its
  * shortest timeout. A leader that has not committed yet counts as paused.
@@ -57,7 +57,8 @@ public final class Takeovers {
         known.stream()
             .flatMap(timeout -> pauses(before, former, lostNs, timeout).stream())
             .anyMatch(pause -> isObserved(run, pause));
-    if (hasPaused) {
+    if (hasPaused
+        || known.filter(timeout -> wasTooSlow(run, former, lostNs, timeout)).isPresent()) {
       return Kind.FAST_FAILOVER;
     }
     // A command may have shortened the timeout, even after the last sample before the change. An
@@ -173,6 +174,19 @@ public final class Takeovers {
       pauses.add(new Span(window.node(), last, window.toNs()));
     }
     return pauses;
+  }
+
+  /**
+   * Whether a test write waited for the whole timeout shortly before the change. Over slow links,
+   * the commits of many clients still complete one after another, without a pause.
+   */
+  private static boolean wasTooSlow(Run run, String former, long lostNs, double timeout) {
+    long timeoutNs = Math.round(timeout * 1e9);
+    return run.evidence()
+        .of(Event.CommitProbe.class)
+        .filter(probe -> probe.node().equals(former))
+        .filter(probe -> probe.atNs() >= lostNs - Math.max(BALLOT_NS, timeoutNs))
+        .anyMatch(probe -> Math.min(probe.atNs(), lostNs) - probe.sentNs() >= timeoutNs);
   }
 
   /** Whether a test write failed during the pause, or waited for half of it. */

@@ -2,6 +2,8 @@ package dev.ordeal.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Takeovers;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
@@ -95,6 +97,20 @@ class LeadersAtOnceTest {
         .run(run ->
             run.withSettings(
                 new TreeMap<>(Map.of("fast_failover_timeout", 0.4)), run.proxyChecks()));
+  }
+
+  @Test
+  void with_fast_failover_the_key_may_be_taken_from_a_leader_whose_commits_take_too_long() {
+    var run = withFastFailover().leader(9_990, "node2").build();
+    assertThat(Takeovers.classify(Run.of(run), "node1", 9_990_000_000L))
+        .isEqualTo(Takeovers.Kind.STOLEN);
+
+    var waited =
+        new Event.CommitProbe(
+            9_900_000_000L, 9_400_000_000L, "node1", CommitResult.SILENT, Optional.empty());
+    var slow = withFastFailover().leader(9_990, "node2").add(waited).build();
+    assertThat(Takeovers.classify(Run.of(slow), "node1", 9_990_000_000L))
+        .isEqualTo(Takeovers.Kind.FAST_FAILOVER);
   }
 
   @Test
