@@ -49,17 +49,22 @@ final class EligibilityVariations {
           varied.with(
               "replication", group("maximum-lag-on-failover", randomSteps.pick("1KB", "16KB")));
     }
-    return lacksStandby(varied.plan()) ? varied.with("agent", group("tags", group())) : varied;
+    boolean isStrict =
+        varied.plan().replication().mode() == Replication.Mode.STRICT
+            || ScheduleGenerator.isOn(varied.plan(), "synchronous_mode_strict");
+    return isStrict ? withStandby(varied) : varied;
   }
 
-  /** Whether a strict cluster could not commit while its first node leads. */
-  private static boolean lacksStandby(EnvironmentPlan plan) {
-    boolean isStrict =
-        plan.replication().mode() == Replication.Mode.STRICT
-            || ScheduleGenerator.isOn(plan, "synchronous_mode_strict");
-    return isStrict
-        && plan.agent().tags().values().stream().filter(EligibilityVariations::isExcluding).count()
-            >= plan.nodes().size() - 1;
+  /**
+   * Without its tags, if a strict cluster could not commit with them while its first node leads.
+   */
+  static DraftEnvironment withStandby(DraftEnvironment environment) {
+    EnvironmentPlan plan = environment.plan();
+    long excluded =
+        plan.agent().tags().values().stream().filter(EligibilityVariations::isExcluding).count();
+    return excluded >= plan.nodes().size() - 1
+        ? environment.with("agent", group("tags", group()))
+        : environment;
   }
 
   private static boolean isExcluding(Map<String, ?> tags) {

@@ -98,6 +98,10 @@ final class ScheduleGenerator {
           EnvironmentVariations.of(environment, RandomSteps.of(random, plan, version));
       if (version > 3) {
         varied = EligibilityVariations.of(varied, RandomSteps.of(random, plan, version));
+        if (kind instanceof Reconfigurations) {
+          // A step may turn strict mode on.
+          varied = EligibilityVariations.withStandby(varied);
+        }
       }
       environment = kind.environment(environment, varied);
       plan = environment.plan();
