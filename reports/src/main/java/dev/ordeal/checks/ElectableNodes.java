@@ -97,7 +97,11 @@ final class ElectableNodes {
       withoutReadyPrimaryNs = nowNs;
     }
     wasAlwaysStrict &= facts.settings().synchronous() && facts.settings().strict();
-    lastPrimaries = facts.primaries().isEmpty() ? lastPrimaries : facts.primaries();
+    // For all that the others know, a holder of the key has completed its promotion.
+    lastPrimaries =
+        facts.primaries().isEmpty()
+            ? run.leaders().at(nowNs).map(List::of).orElse(lastPrimaries)
+            : facts.primaries();
     unfenced =
         facts.settings().paused() || wasInMaintenance(nowNs)
             ? lastPrimaries

@@ -116,6 +116,15 @@ class LeaderWhenPossibleTest {
   }
 
   @Test
+  void a_leader_of_maintenance_mode_is_awaited_even_if_it_was_never_promoted() {
+    var run =
+        run(ASYNCHRONOUS, sync(0), node(1, READY, ALL), node(2, READY, ALL), node(3, ABSENT, ALL))
+            .fault(10_500, 12_500, 1, "maintenance");
+    Runs.fails(CHECK, run, "lag limit");
+    Runs.passes(CHECK, run.leader(10_200, "node3"));
+  }
+
+  @Test
   void enough_listed_standbys_are_a_proof() {
     Keys both = sync(1, "node2", "node3");
     Runs.fails(
