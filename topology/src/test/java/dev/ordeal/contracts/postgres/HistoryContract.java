@@ -31,7 +31,7 @@ interface HistoryContract extends ServerFixture {
 
       place.until(() -> place.isArchived(3) && place.isArchived(4));
       three.run("SELECT pg_switch_wal()");
-      place.until(() -> Files.exists(archive.resolve("000000040000000000000001")));
+      place.until(() -> isArchivedAfterWaking(three, archive.resolve("000000040000000000000001")));
       assertThat(archive.resolve("00000002.history")).content().contains("owner");
     });
   }
@@ -52,9 +52,18 @@ interface HistoryContract extends ServerFixture {
       three.run("SELECT pg_switch_wal()");
       Cluster.writes(three, 1);
       three.run("SELECT pg_switch_wal()");
-      place.until(() -> Files.exists(archive.resolve("000000030000000000000002")));
+      place.until(() -> isArchivedAfterWaking(three, archive.resolve("000000030000000000000002")));
       assertThat(archive.resolve("000000030000000000000001")).exists();
     });
+  }
+
+  /**
+   * After three failures the archiver sleeps for a minute, which on a slow machine begins before
+   * the refused file has left its queue. A reload wakes it.
+   */
+  private static boolean isArchivedAfterWaking(RealNode node, Path segment) {
+    node.run("SELECT pg_reload_conf()");
+    return Files.exists(segment);
   }
 
   /** A primary that had skipped timeline 2 has archived the placeholder, and nothing else. */
