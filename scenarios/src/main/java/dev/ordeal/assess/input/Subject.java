@@ -37,26 +37,33 @@ import tools.jackson.databind.json.JsonMapper;
  * @param files those that advice can change
  * @param assumptions what the files did not tell
  * @param notes what was imported, replaced and left out
+ * @param facts what the options state, or else the files show
  */
 public record Subject(
     Path environment,
     EnvironmentPlan plan,
     List<UserFile> files,
     List<String> assumptions,
-    List<String> notes) {
+    List<String> notes,
+    ClusterFacts facts,
+    List<UnappliedSetting> unapplied) {
   public static final String FILE = "environment.yaml";
 
   /** Of the files of Patroni and HAProxy. Writes their environment into {@code folder}. */
   public static Optional<Subject> ofConfiguration(
-      List<UserFile> files, Path folder, Problems problems) throws IOException {
+      List<UserFile> files, ClusterFacts stated, Path folder, Problems problems)
+      throws IOException {
     var derived = new DerivedEnvironment(files, folder);
     Path file = AtomicFile.save(folder.resolve(FILE), yaml(derived.keys));
     return Drafts.read(file, problems)
-        .map(plan -> new Subject(file, plan, files, derived.assumptions, problems.notes()));
+        .map(plan ->
+            new Subject(
+                file, plan, files, derived.assumptions, problems.notes(), stated, List.of()));
   }
 
   /** Of an environment file, with the files that it names. */
-  public static Optional<Subject> ofEnvironment(UserFile file, Problems problems) {
+  public static Optional<Subject> ofEnvironment(
+      UserFile file, ClusterFacts stated, Problems problems) {
     return Drafts.read(file.path(), problems)
         .map(plan -> {
           Stream<Path> named =
@@ -74,7 +81,8 @@ public record Subject(
               .flatMap(path -> UserFile.read(path, new Problems()).stream())
               .filter(each -> each.kind() != Kind.ENVIRONMENT)
               .forEach(files::add);
-          return new Subject(file.path(), plan, files, List.of(), problems.notes());
+          return new Subject(
+              file.path(), plan, files, List.of(), problems.notes(), stated, List.of());
         });
   }
 

@@ -91,7 +91,7 @@ public record UserFile(Path path, String text, Kind kind) {
     return keys.stream().anyMatch(key -> root.flatMap(each -> each.at(key)).isPresent());
   }
 
-  static List<UserFile> ofKind(List<UserFile> files, Kind kind) {
+  public static List<UserFile> ofKind(List<UserFile> files, Kind kind) {
     return files.stream().filter(file -> file.kind == kind).toList();
   }
 
@@ -100,29 +100,29 @@ public record UserFile(Path path, String text, Kind kind) {
   }
 
   /** The node at a path of keys, as Patroni reads the file. */
-  Optional<LocatedNode> at(String keys) {
+  public Optional<LocatedNode> at(String keys) {
     return PatroniYaml.read(path.toString(), text, new Problems())
         .flatMap(root -> keys.isEmpty() ? Optional.of(root) : root.at(keys));
   }
 
   /** Empty for the files of other programs. */
-  Optional<PatroniFile> patroni() {
+  public Optional<PatroniFile> patroni() {
     return kind == Kind.PATRONI || kind == Kind.DYNAMIC
         ? at("").flatMap(PatroniFile::of)
         : Optional.empty();
   }
 
   /** A missing node if there is none. */
-  JsonNode json(String keys) {
+  public JsonNode json(String keys) {
     return JsonMapper.shared().readTree(at(keys).map(JsonWriter::of).orElse(""));
   }
 
-  Position position(String keys) {
+  public Position position(String keys) {
     return at(keys).map(LocatedNode::position).orElse(new Position(path.toString(), 1, 1));
   }
 
   /** HAProxy's section for writes. */
-  Optional<Section> writes() {
+  public Optional<Section> writes() {
     return HaproxyRoles.writes(HaproxyFile.read(path.toString(), text, new Problems()));
   }
 

@@ -8,6 +8,7 @@ import dev.ordeal.assess.AssessmentText;
 import dev.ordeal.assess.Assessor;
 import dev.ordeal.assess.Regressions;
 import dev.ordeal.assess.failures.FailureResult;
+import dev.ordeal.assess.input.ClusterFacts;
 import dev.ordeal.assess.input.SameClusterCheck;
 import dev.ordeal.assess.input.Subject;
 import dev.ordeal.assess.input.UserFile;
@@ -189,10 +190,12 @@ public final class AssessCommand extends Subcommand {
   private Optional<Subject> subject(List<UserFile> files, Path folder, Problems problems)
       throws IOException {
     return switch (files.getFirst().kind()) {
-      case PATRONI, DYNAMIC, HAPROXY -> Subject.ofConfiguration(files, folder, problems);
-      case ENVIRONMENT -> Subject.ofEnvironment(files.getFirst(), problems);
+      case PATRONI, DYNAMIC, HAPROXY ->
+          Subject.ofConfiguration(files, ClusterFacts.UNKNOWN, folder, problems);
+      case ENVIRONMENT -> Subject.ofEnvironment(files.getFirst(), ClusterFacts.UNKNOWN, problems);
       case COMPOSE ->
-          Subject.ofEnvironment(adopt(folder.toAbsolutePath().normalize(), problems), problems);
+          Subject.ofEnvironment(
+              adopt(folder.toAbsolutePath().normalize(), problems), ClusterFacts.UNKNOWN, problems);
     };
   }
 

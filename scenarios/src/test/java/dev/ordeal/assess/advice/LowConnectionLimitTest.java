@@ -8,6 +8,7 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.RecoveryObjective;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.failures.Timings;
+import dev.ordeal.assess.input.ClusterFacts;
 import dev.ordeal.assess.input.Subject;
 import dev.ordeal.assess.input.UserFile;
 import dev.ordeal.checks.Outcome;
@@ -34,7 +35,8 @@ class LowConnectionLimitTest {
         Stream.of("patroni.yml", "haproxy.cfg")
             .map(name -> UserFile.read(folder.resolve(name), problems).orElseThrow())
             .toList();
-    Subject subject = Subject.ofConfiguration(files, folder, problems).orElseThrow();
+    Subject subject =
+        Subject.ofConfiguration(files, ClusterFacts.UNKNOWN, folder, problems).orElseThrow();
     var result =
         new FailureResult(
             StandardFailure.POWER_LOSS,

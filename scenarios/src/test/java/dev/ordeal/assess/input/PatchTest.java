@@ -90,7 +90,7 @@ class PatchTest {
         Stream.of(names)
             .map(name -> UserFile.read(folder.resolve(name), problems).orElseThrow())
             .toList();
-    return Subject.ofConfiguration(files, folder, problems)
+    return Subject.ofConfiguration(files, ClusterFacts.UNKNOWN, folder, problems)
         .orElseThrow(() -> new AssertionError(problems.inOrder().toString()));
   }
 
