@@ -108,13 +108,26 @@ public record HaproxyCheck(
     return rules.stream().filter(line -> line.text(1).equals(name)).toList();
   }
 
-  /** The port of the connection on which the first request is sent. */
+  /** The rule that opens the connection on which the first request is sent. */
+  static Optional<Line> connectRule(Section section) {
+    return connectRule(
+        rules(
+            section,
+            line ->
+                line.is("option", "httpchk")
+                    || isRule(line, "http-check")
+                    || isRule(line, "tcp-check")));
+  }
+
   private static Optional<Word> port(List<Line> rules) {
+    return connectRule(rules).flatMap(line -> line.after("port", 2));
+  }
+
+  private static Optional<Line> connectRule(List<Line> rules) {
     return rules.stream()
         .takeWhile(line -> !line.text(1).startsWith("send"))
         .filter(line -> line.text(1).equals("connect"))
-        .reduce((_, later) -> later)
-        .flatMap(line -> line.after("port", 2));
+        .reduce((_, later) -> later);
   }
 
   private static HaproxyCheck http(Section section) {
