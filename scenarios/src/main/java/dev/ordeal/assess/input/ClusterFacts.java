@@ -28,6 +28,17 @@ public record ClusterFacts(
           Optional.empty(),
           Optional.empty());
 
+  static ClusterFacts ofWatchdog(Optional<Boolean> watchdog) {
+    return new ClusterFacts(
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        watchdog,
+        Optional.empty(),
+        Optional.empty());
+  }
+
   /** These facts, and those of {@code other} where these are unknown. */
   public ClusterFacts or(ClusterFacts other) {
     return new ClusterFacts(

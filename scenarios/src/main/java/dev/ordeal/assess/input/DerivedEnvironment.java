@@ -2,13 +2,13 @@ package dev.ordeal.assess.input;
 
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.ForeignParameters;
-import dev.ordeal.environment.configuration.HaproxyRoute;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniKeys;
 import dev.ordeal.environment.configuration.PatroniStore;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.StoreTimers;
+import dev.ordeal.environment.plan.Versions;
 import dev.ordeal.world.AtomicFile;
 import dev.ordeal.yaml.JsonWriter;
 import java.io.IOException;
@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,21 +28,20 @@ import tools.jackson.databind.node.ObjectNode;
  * for it.
  */
 final class DerivedEnvironment {
-  private static final Pattern VERSION =
-      Pattern.compile("(?:postgresql|pgsql|postgres|pg)[/-]?(1\\d)(?![\\d])");
   private static final int OLDEST_VERSION = 14;
   private static final int NEWEST_VERSION = 18;
-  private static final int USUAL_VERSION = 17;
-  private static final int MOST_STORE_MEMBERS = 5;
+  private static final int USUAL_MEMBERS = 3;
 
   final ObjectNode keys = JsonMapper.shared().createObjectNode();
   final List<String> assumptions = new ArrayList<>();
   private final List<UserFile> nodes;
+  private final ClusterFacts facts;
 
   /**
    * @param folder receives a file without passwords, if two files have to be merged
    */
-  DerivedEnvironment(List<UserFile> files, Path folder) throws IOException {
+  DerivedEnvironment(List<UserFile> files, ClusterFacts facts, Path folder) throws IOException {
+    this.facts = facts;
     nodes = UserFile.ofKind(files, Kind.PATRONI);
     keys.putObject("agent")
         .put(
@@ -63,8 +61,9 @@ final class DerivedEnvironment {
                       + " nodes behind an HAProxy that checks every 200 ms, since no haproxy.cfg"
                       + " was given");
             });
+    route();
     store();
-    version();
+    versions();
     for (int i = 0; i < nodes.size(); i++) {
       String all = nodes.get(i).patroni().map(PatroniFile::tags).map(JsonWriter::of).orElse("{}");
       var tags = (ObjectNode) JsonMapper.shared().readTree(all);
@@ -118,9 +117,19 @@ final class DerivedEnvironment {
   private void proxy(UserFile file) {
     keys.putObject("proxy")
         .put(ImportedFiles.KEY, file.path().toAbsolutePath().normalize().toString());
-    if (file.writes().filter(HaproxyRoute::leadsToPooler).isPresent()) {
+  }
+
+  private void route() {
+    facts
+        .proxies()
+        .ifPresentOrElse(
+            count -> keys.withObjectProperty("proxy").put("count", count),
+            () -> assumptions.add("one HAProxy; correct it with --proxies"));
+    if (facts.pooler().orElse(false)) {
       keys.put("pooler", true);
-      assumptions.add("PgBouncer on each node, in transaction mode with Ordeal's settings");
+      assumptions.add("PgBouncer on each node, in transaction mode; correct it with --pooler");
+    } else if (facts.pooler().isEmpty()) {
+      assumptions.add("no pooler on the nodes; correct it with --pooler");
     }
   }
 
@@ -132,23 +141,20 @@ final class DerivedEnvironment {
             .flatMap(PatroniFile::store)
             .filter(store -> store.kind().isPresent());
     String kind = section.flatMap(PatroniStore::kind).orElse(StoreKind.DEFAULT.product());
-    int listed = section.map(PatroniStore::listedMembers).orElse(0);
-    // An even number of members tolerates no more failures than one member fewer.
-    int members = listed == 0 ? 3 : Math.min(MOST_STORE_MEMBERS, (listed - 1) | 1);
+    int members = facts.storeMembers().orElse(USUAL_MEMBERS);
     putTimers(
         keys.putObject("store").put("kind", kind).put("members", members),
         StoreTimers.ofProduct(StoreKind.valueOf(kind.toUpperCase(Locale.ROOT))));
     assumptions.add(
-        "%s with %d %s and its default timers, since %s"
-            .formatted(
-                kind,
-                members,
-                members == 1 ? "member" : "members",
-                section.isEmpty()
-                    ? "the files name none of etcd, ZooKeeper and Consul"
-                    : listed == 0
-                        ? "the files do not list its members"
-                        : "`hosts` lists " + listed));
+        section.isEmpty()
+            ? kind
+                + " with its default timers, since the files name none of etcd, ZooKeeper and Consul"
+            : kind + " has its default timers");
+    if (facts.storeMembers().isEmpty()) {
+      assumptions.add(
+          "the store has %d members, since the files do not list them; correct it with --store-members"
+              .formatted(members));
+    }
   }
 
   private static void putTimers(ObjectNode store, StoreTimers timers) {
@@ -177,19 +183,35 @@ final class DerivedEnvironment {
     return duration.toMillis() + "ms";
   }
 
-  private void version() {
-    Optional<Integer> named =
-        VERSION
-            .matcher(local("postgresql.bin_dir") + " " + local("postgresql.data_dir"))
-            .results()
-            .map(found -> Integer.valueOf(found.group(1)))
-            .findFirst();
-    int version = Math.clamp(named.orElse(USUAL_VERSION), OLDEST_VERSION, NEWEST_VERSION);
-    if (version != USUAL_VERSION) {
-      keys.putObject("versions").put("postgresql", version);
+  private void versions() {
+    int version = facts.postgresqlVersion().orElse(Versions.USUAL_POSTGRESQL);
+    int available = Math.clamp(version, OLDEST_VERSION, NEWEST_VERSION);
+    if (available != Versions.USUAL_POSTGRESQL) {
+      keys.withObjectProperty("versions").put("postgresql", available);
     }
-    assumptions.add(
-        "PostgreSQL %d, since the paths name %s; Ordeal's versions of Patroni and HAProxy"
-            .formatted(version, named.map(String::valueOf).orElse("no version")));
+    if (facts.postgresqlVersion().isEmpty()) {
+      assumptions.add(
+          "PostgreSQL %d, since the paths name no version; correct it with --postgresql-version"
+              .formatted(version));
+    } else if (available != version) {
+      assumptions.add(
+          "PostgreSQL %d, the closest to %d that Ordeal can run".formatted(available, version));
+    }
+    facts
+        .patroniVersion()
+        .filter(
+            release -> Versions.canRunPatroni(release) && !release.equals(Versions.USUAL_PATRONI))
+        .ifPresent(release -> keys.withObjectProperty("versions").put("patroni", release));
+    if (facts.patroniVersion().isEmpty()) {
+      assumptions.add(
+          "Patroni %s; correct it with --patroni-version".formatted(Versions.USUAL_PATRONI));
+    }
+    boolean hasChecksums = facts.dataChecksums().orElse(PatroniFile.hasChecksumsByDefault(version));
+    keys.put("data-checksums", hasChecksums);
+    if (facts.dataChecksums().isEmpty()) {
+      assumptions.add(
+          "data checksums are %s, the default of PostgreSQL %d; correct it with --data-checksums"
+              .formatted(hasChecksums ? "on" : "off", version));
+    }
   }
 }

@@ -58,7 +58,9 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
     }
     Subject subject = patch.subject;
     ObjectNode keys =
-        subject.isDerived() ? new DerivedEnvironment(copies, folder).keys : movable(subject);
+        subject.isDerived()
+            ? new DerivedEnvironment(copies, subject.facts(), folder).keys
+            : movable(subject);
     ObjectNode dynamic = keys.objectNode();
     if (subject.plan().kind() instanceof ComposePlan compose) {
       ArrayNode files = keys.withObjectProperty("compose").putArray("file");

@@ -53,12 +53,13 @@ public record Subject(
   public static Optional<Subject> ofConfiguration(
       List<UserFile> files, ClusterFacts stated, Path folder, Problems problems)
       throws IOException {
-    var derived = new DerivedEnvironment(files, folder);
+    ClusterFacts facts = SettledFacts.ofFiles(files, stated, problems);
+    var derived = new DerivedEnvironment(files, facts, folder);
     Path file = AtomicFile.save(folder.resolve(FILE), yaml(derived.keys));
     return Drafts.read(file, problems)
         .map(plan ->
-            new Subject(
-                file, plan, files, derived.assumptions, problems.notes(), stated, List.of()));
+            new Subject(file, plan, files, derived.assumptions, problems.notes(), facts, List.of()))
+        .filter(_ -> problems.isEmpty());
   }
 
   /** Of an environment file, with the files that it names. */
@@ -82,8 +83,15 @@ public record Subject(
               .filter(each -> each.kind() != Kind.ENVIRONMENT)
               .forEach(files::add);
           return new Subject(
-              file.path(), plan, files, List.of(), problems.notes(), stated, List.of());
-        });
+              file.path(),
+              plan,
+              files,
+              List.of(),
+              problems.notes(),
+              SettledFacts.ofEnvironment(file, plan, files, stated, problems),
+              List.of());
+        })
+        .filter(_ -> problems.isEmpty());
   }
 
   static String yaml(JsonNode keys) {

@@ -22,7 +22,11 @@ class DerivedEnvironmentTest {
     PlantedWeakness.write(folder, ",198.18.0.22:2379,198.18.0.23:2379", "");
     var problems = new Problems();
     UserFile file = UserFile.read(folder.resolve("patroni.yml"), problems).orElseThrow();
-    assertThat(new DerivedEnvironment(List.of(file), folder).keys.at("/store/members").asInt())
+    assertThat(
+            new DerivedEnvironment(List.of(file), ClusterFacts.UNKNOWN, folder)
+                .keys
+                .at("/store/members")
+                .asInt())
         .isEqualTo(3);
   }
 
@@ -40,7 +44,7 @@ class DerivedEnvironmentTest {
     Path environment =
         Files.writeString(
             folder.resolve("derived.yaml"),
-            Subject.yaml(new DerivedEnvironment(List.of(file), folder).keys));
+            Subject.yaml(new DerivedEnvironment(List.of(file), ClusterFacts.UNKNOWN, folder).keys));
 
     assertThat(EnvironmentReader.read(environment, problems).map(plan -> plan.store().timers()))
         .as("%s", problems.inOrder())

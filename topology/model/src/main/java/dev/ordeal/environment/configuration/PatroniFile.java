@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A configuration of Patroni, with the meaning that Patroni gives it. The harness reads every
@@ -21,6 +23,10 @@ import java.util.Set;
 public record PatroniFile(Mapping root, boolean isLocal) {
   /** The variable that takes the place of the file. */
   public static final String VARIABLE = "PATRONI_CONFIGURATION";
+
+  private static final Pattern VERSION_IN_PATH =
+      Pattern.compile("(?:postgresql|pgsql|postgres|pg)[/-]?(1\\d)(?!\\d)");
+  private static final int CHECKSUMS_BY_DEFAULT_SINCE = 18;
 
   private static final Mapping EMPTY = new Mapping(new Position("", 1, 1), List.of());
 
@@ -125,6 +131,54 @@ public record PatroniFile(Mapping root, boolean isLocal) {
   /** The store that Patroni uses; empty if no section names one. */
   public Optional<PatroniStore> store() {
     return PatroniStore.in(root);
+  }
+
+  /** The major version that the paths of PostgreSQL name. */
+  public Optional<Integer> postgresqlVersion() {
+    return Stream.of("postgresql.bin_dir", "postgresql.data_dir", "postgresql.config_dir")
+        .flatMap(key -> PatroniYaml.text(root, key).stream())
+        .flatMap(path -> VERSION_IN_PATH.matcher(path).results())
+        .map(found -> Integer.valueOf(found.group(1)))
+        .findFirst();
+  }
+
+  /** The port on which PostgreSQL listens, if the file names it. */
+  public Optional<Integer> postgresqlPort() {
+    return PatroniYaml.text(root, "postgresql.listen")
+        .filter(listen -> listen.matches(".*:\\d{1,5}"))
+        .map(listen -> Integer.valueOf(listen.substring(listen.lastIndexOf(':') + 1)));
+  }
+
+  /**
+   * Whether {@code bootstrap} creates a cluster with data checksums; empty if it does not run
+   * initdb, or leaves them to the default of an unknown version.
+   */
+  public Optional<Boolean> dataChecksums(Optional<Integer> postgresqlVersion) {
+    if (root.at("bootstrap").isEmpty()
+        || !PatroniYaml.text(root, "bootstrap.method").orElse("initdb").equals("initdb")) {
+      return Optional.empty();
+    }
+    List<String> options =
+        List.of(root.at("bootstrap.initdb").map(PatroniYaml::joined).orElse("").split(",", -1));
+    return options.contains("data-checksums") || options.contains("no-data-checksums")
+        ? Optional.of(
+            options.lastIndexOf("data-checksums") > options.lastIndexOf("no-data-checksums"))
+        : postgresqlVersion.map(PatroniFile::hasChecksumsByDefault);
+  }
+
+  /** Whether initdb of this major version enables data checksums without an option. */
+  public static boolean hasChecksumsByDefault(int postgresqlVersion) {
+    return postgresqlVersion >= CHECKSUMS_BY_DEFAULT_SINCE;
+  }
+
+  /**
+   * Empty in the default mode, which uses a device if there is one. Patroni takes an unknown mode
+   * for off.
+   */
+  public Optional<Boolean> usesWatchdog() {
+    return PatroniYaml.text(root, "watchdog.mode")
+        .filter(mode -> !mode.matches("(?i)auto(matic)?"))
+        .map(mode -> mode.matches("(?i)required?"));
   }
 
   /** The tags that have an effect; switches are {@code true} or {@code false}. */

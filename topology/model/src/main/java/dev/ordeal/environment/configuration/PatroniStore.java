@@ -68,11 +68,22 @@ public record PatroniStore(String section, LocatedNode.Mapping settings) {
         .toList();
   }
 
-  /** The number of members that it lists; 0 if Patroni discovers them, or uses proxies. */
-  public int listedMembers() {
+  /**
+   * The number of members, if it lists them. One address tells nothing: it may be a seed, a load
+   * balancer, or the member on the same machine.
+   */
+  public Optional<Integer> members() {
     boolean usesProxies = settings.at("use_proxies").filter(PatroniYaml::isTruthy).isPresent();
-    int listed = addressKey().equals(Optional.of("hosts")) && !usesProxies ? addresses().size() : 0;
-    return listed == 1 && section.startsWith("etcd") ? 0 : listed;
+    Stream<String> listed =
+        switch (section) {
+          case "raft" ->
+              Stream.concat(addresses("self_addr").stream(), addresses("partner_addrs").stream());
+          case "etcd", "etcd3", "zookeeper" ->
+              addresses().stream()
+                  .filter(_ -> addressKey().equals(Optional.of("hosts")) && !usesProxies);
+          default -> Stream.empty();
+        };
+    return Optional.of((int) listed.distinct().count()).filter(count -> count > 1);
   }
 
   /** Without the settings, which may include a password. */

@@ -142,6 +142,7 @@ final class EnvironmentRules {
                 EnvironmentForm.ARCHIVE,
                 StoragePlan.STORAGE,
                 StoragePlan.DATA,
+                StoragePlan.CHECKSUMS,
                 PoolerPlan.POOLER,
                 SecurityForm.SECURITY,
                 Versions.VERSIONS))

@@ -13,10 +13,11 @@ import java.util.Optional;
  * Where the members keep their data, and what the nodes have at the start.
  *
  * @param data the content of the database {@value #DATABASE}; empty if there is no such database
+ * @param hasChecksums whether the data pages have checksums
  */
-public record StoragePlan(Medium medium, Optional<Data> data) {
+public record StoragePlan(Medium medium, Optional<Data> data, boolean hasChecksums) {
   public static final String DATABASE = "data";
-  public static final StoragePlan USUAL = new StoragePlan(Medium.MEMORY, Optional.empty());
+  public static final StoragePlan USUAL = new StoragePlan(Medium.MEMORY, Optional.empty(), true);
 
   /** What a disk needs beside the data, at the least: the other databases, and some WAL. */
   public static final int RESERVED_MEGABYTES = 200;
@@ -26,6 +27,11 @@ public record StoragePlan(Medium medium, Optional<Data> data) {
           "storage",
           Scalars.oneOf("a kind of storage", Medium.class),
           "With `block`, each node and store member has a file system that loses unsynced writes.");
+  static final Field<Boolean> CHECKSUMS =
+      Field.optional(
+          "data-checksums",
+          Scalars.SWITCH,
+          "Whether data pages have checksums; pg_rewind needs them or wal_log_hints.");
   private static final Field<Long> SIZE =
       Field.optional(
           "size",
@@ -81,7 +87,10 @@ public record StoragePlan(Medium medium, Optional<Data> data) {
   }
 
   StoragePlan changed(Values file) {
-    return new StoragePlan(file.get(STORAGE, medium), file.get(DATA).or(() -> data));
+    return new StoragePlan(
+        file.get(STORAGE, medium),
+        file.get(DATA).or(() -> data),
+        file.get(CHECKSUMS, hasChecksums));
   }
 
   /** The most data that a disk holds, given the overhead of its file system. */

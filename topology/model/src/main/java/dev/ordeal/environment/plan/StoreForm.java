@@ -28,8 +28,7 @@ final class StoreForm {
       Field.optional(
           "members",
           MemberNames.listOrCount(StoreKind.DEFAULT.product(), 0),
-          "How many members the store has (etcd1, zookeeper1 or consul1, ...), or their names; an"
-              + " odd number.");
+          "How many members the store has (etcd1, zookeeper1 or consul1, ...), or their names.");
   static final Field<String> IMAGE =
       Field.optional(
           "image",

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The configuration store: an odd number of members, and their timers, which tell its kind. */
+/** The configuration store: its members, and their timers, which tell its kind. */
 public record StorePlan(List<NodeName> members, StoreTimers timers) {
   public StorePlan {
     members = List.copyOf(members);

@@ -41,10 +41,7 @@ record StoreRules(EnvironmentPlan plan, Values file, Problems problems) {
       problems.add(
           place(file, STORE, MEMBERS), "the store needs at least one member", "use an odd number");
     } else if (members % 2 == 0) {
-      problems.add(
-          place(file, STORE, MEMBERS),
-          members + " store members survive no more failures than " + (members - 1),
-          "use an odd number");
+      problems.note(members + " store members survive no more failures than " + (members - 1));
     }
   }
 

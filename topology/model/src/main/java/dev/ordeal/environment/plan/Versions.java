@@ -16,6 +16,13 @@ public record Versions(
   public static final Versions USUAL =
       new Versions(Optional.empty(), Optional.empty(), Optional.empty());
 
+  /** As in {@code docker/versions.env}. */
+  public static final int USUAL_POSTGRESQL = 17;
+
+  public static final String USUAL_PATRONI = "4.1.6";
+
+  private static final String PATRONI_RELEASES = "[3-9]\\.\\d{1,3}\\.\\d{1,3}";
+
   private static final Field<Integer> POSTGRESQL =
       Field.optional(
           "postgresql",
@@ -32,7 +39,7 @@ public record Versions(
           "patroni",
           version(
               "a release of Patroni 3 or later",
-              "[3-9]\\.\\d{1,3}\\.\\d{1,3}",
+              PATRONI_RELEASES,
               "write all three numbers, such as 4.0.5"),
           "The release of Patroni.");
 
@@ -48,6 +55,10 @@ public record Versions(
         Shape.schema("type", List.of("string", "number")),
         hint,
         text -> Optional.of(text).filter(_ -> text.matches(pattern)));
+  }
+
+  public static boolean canRunPatroni(String release) {
+    return release.matches(PATRONI_RELEASES);
   }
 
   Versions changedBy(Values values) {

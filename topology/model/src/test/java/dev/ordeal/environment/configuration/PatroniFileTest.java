@@ -28,8 +28,8 @@ class PatroniFileTest {
           {etcd3: {hosts: [a, b], url: 'http://c'}}       | etcd      | http://c        | 0
           {etcd3: {hosts: [a]}, etcd: {hosts: [b]}}       | etcd      | b               | 0
           {etcd3: {hosts: [a]}, consul: {host: b}}        | consul    | b               | 0
-          {etcd: {protocol: https}, zookeeper: {hosts: a}} | zookeeper | a               | 1
-          {consul: null, zookeeper: {hosts: [a]}}         | zookeeper | a               | 1
+          {etcd: {protocol: https}, zookeeper: {hosts: a}} | zookeeper | a               | 0
+          {consul: null, zookeeper: {hosts: [a]}}         | zookeeper | a               | 0
           """)
   void the_store_is_the_one_that_patroni_takes(
       String text, String kind, String addresses, int listed) {
@@ -37,7 +37,7 @@ class PatroniFileTest {
 
     assertThat(store.kind()).contains(kind);
     assertThat(store.addresses()).containsExactly(addresses.split(" ", -1));
-    assertThat(store.listedMembers()).isEqualTo(listed);
+    assertThat(store.members().orElse(0)).isEqualTo(listed);
   }
 
   @Test

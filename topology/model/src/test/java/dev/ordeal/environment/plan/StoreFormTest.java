@@ -128,7 +128,6 @@ class StoreFormTest {
           store: consul                                           | e.yaml:1:8: `store` must be a mapping, not the value `consul`; did you mean `{ kind: consul }`?
           store: {tick-time: 1s}                                  | e.yaml:1:9: `tick-time` is a setting of ZooKeeper, but the store is etcd
           store: {kind: consul, pre-vote: on}                     | e.yaml:1:23: `pre-vote` is a setting of etcd, but the store is Consul
-          store: {kind: zookeeper, members: 2}                    | e.yaml:1:35: 2 store members survive no more
           store: {kind: zookeeper, max-session-timeout: 100ms}    | e.yaml:1:47: max-session-timeout is shorter than min-session-timeout
           store: {kind: consul, raft-multiplier: 11}              | e.yaml:1:40: expected a whole number
           store: {kind: consul, image: --privileged}              | e.yaml:1:30: invalid name of an image

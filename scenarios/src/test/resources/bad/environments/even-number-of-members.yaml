@@ -1,1 +1,0 @@
-store: { members: 4 }
