@@ -43,11 +43,7 @@ public final class AssessmentFiles {
         new Patch(
             subject,
             assessment.weaknesses().stream().flatMap(each -> each.settings().stream()).toList());
-    String diff = patch.diff();
-    if (!diff.isEmpty()) {
-      AtomicFile.save(
-          folder.resolve(PATCH), "Apply with `patch -p0` in " + patch.folder() + "\n\n" + diff);
-    }
+    patch.write(folder.resolve(PATCH));
     List<FailureResult> survived =
         assessment.best().stream()
             .filter(result ->

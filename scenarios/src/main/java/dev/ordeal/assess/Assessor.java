@@ -190,7 +190,7 @@ public final class Assessor {
 
   private Optional<String> obstacle(Weakness weakness) {
     return request.triesAdvice()
-        ? PatchedCopy.obstacle(new Patch(subject, weakness.settings()))
+        ? PatchedCopy.obstacle(new Patch(subject, weakness.settings()), request.simulated())
         : Optional.of("--no-proof was given");
   }
 

@@ -85,7 +85,7 @@ public final class ShellCommand {
    * Quotes any text as one word for a POSIX shell; control characters need {@code $'...'} as in
    * Bash.
    */
-  static String quoted(String word) {
+  public static String quoted(String word) {
     if (PLAIN.matcher(word).matches()) {
       return word;
     }

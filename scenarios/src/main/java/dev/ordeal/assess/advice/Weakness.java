@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * and the advice against it.
  *
  * @param rule {@value #UNEXPLAINED} if no rule knows the cause
- * @param diff applies after those of all worse weaknesses
+ * @param diff the change for people, without secrets
  * @param proof what the runs with the advice have shown, as a sentence
  */
 public record Weakness(
@@ -74,22 +74,17 @@ public record Weakness(
 
   private static List<Weakness> withDiffs(List<Weakness> ordered, Subject subject) {
     List<Weakness> all = new ArrayList<>();
-    List<Setting> settings = new ArrayList<>();
-    var earlier = new Patch(subject, List.of());
     for (Weakness each : ordered) {
-      settings.addAll(each.settings());
-      var patch = new Patch(subject, List.copyOf(settings));
       all.add(
           new Weakness(
               each.rule,
               each.sentence,
               each.findings,
               each.advice,
-              patch.diffAfter(earlier),
+              new Patch(subject, each.settings()).shown(),
               each.command,
               each.confirmed,
               each.proof));
-      earlier = patch;
     }
     return all;
   }

@@ -3,6 +3,7 @@ package dev.ordeal.assess.input;
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.plan.ComposePlan;
+import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.world.AtomicFile;
@@ -28,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record PatchedCopy(Path environment, Optional<String> reconfigure) {
   /** Why no copy can have this patch. */
-  public static Optional<String> obstacle(Patch patch) {
+  public static Optional<String> obstacle(Patch patch, boolean simulated) {
     EnvironmentPlan plan = patch.subject.plan();
     if (plan.offers(Capability.MANAGED_SETTINGS)) {
       return Optional.empty();
@@ -49,13 +50,69 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
    * @param folder receives copies of the user's files, with their passwords
    */
   public static PatchedCopy write(Patch patch, Path folder) throws IOException {
+    return write(patch, copies(patch.files, folder), folder);
+  }
+
+  /** See {@link Patch#applied}. */
+  static Optional<Subject> subject(Patch patch, Path folder, Problems problems) throws IOException {
+    Subject before = patch.subject;
+    if (!before.plan().offers(Capability.MANAGED_SETTINGS)) {
+      return Optional.empty();
+    }
+    List<UserFile> copies = copies(patch.files, folder);
+    Path environment = write(patch, copies, folder).environment();
+    ClusterFacts facts = facts(patch);
+    Optional<Subject> after =
+        before.isDerived()
+            ? Subject.ofConfiguration(copies, facts, folder, problems)
+            : UserFile.read(environment, problems)
+                .flatMap(file -> Subject.ofEnvironment(file, facts, problems));
+    // The files alone lack the settings that none of them decides.
+    return after.flatMap(each ->
+        Drafts.read(environment, problems)
+            .map(plan ->
+                new Subject(
+                    environment,
+                    plan,
+                    each.files(),
+                    each.assumptions(),
+                    each.notes(),
+                    each.facts(),
+                    each.unapplied())));
+  }
+
+  private static ClusterFacts facts(Patch patch) {
+    ClusterFacts before = patch.subject.facts();
+    return new ClusterFacts(
+        before.patroniVersion(),
+        before.postgresqlVersion(),
+        number(patch, "store.members").or(before::storeMembers),
+        number(patch, "proxy.count").or(before::proxies),
+        before.watchdog(),
+        before.dataChecksums(),
+        before.pooler());
+  }
+
+  private static Optional<Integer> number(Patch patch, String key) {
+    return patch.settings.stream()
+        .filter(each -> each.environmentKey().equals(key))
+        .map(each -> Integer.valueOf(each.environmentValue()))
+        .findFirst();
+  }
+
+  private static List<UserFile> copies(List<UserFile> files, Path folder) throws IOException {
     List<UserFile> copies = new ArrayList<>();
-    for (UserFile file : patch.files) {
+    for (UserFile file : files) {
       Path copy =
           Files.createDirectories(folder.resolve("" + copies.size()))
               .resolve(file.path().getFileName());
       copies.add(new UserFile(AtomicFile.save(copy, file.text()), file.text(), file.kind()));
     }
+    return copies;
+  }
+
+  private static PatchedCopy write(Patch patch, List<UserFile> copies, Path folder)
+      throws IOException {
     Subject subject = patch.subject;
     ObjectNode keys =
         subject.isDerived()
@@ -78,8 +135,9 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
           .forEach(copy ->
               keys.withObjectProperty(copy.kind() == Kind.HAPROXY ? "proxy" : "agent")
                   .put(ImportedFiles.KEY, copy.path().toString()));
-      patch.elsewhere.forEach(
-          each -> Setting.put(keys, each.environmentKey(), each.environmentValue()));
+      patch.elsewhere.stream()
+          .filter(each -> !each.environmentKey().isEmpty())
+          .forEach(each -> Setting.put(keys, each.environmentKey(), each.environmentValue()));
     }
     return new PatchedCopy(
         AtomicFile.save(folder.resolve("advised.yaml"), Subject.yaml(keys)),

@@ -1,78 +1,148 @@
 package dev.ordeal.assess.input;
 
 import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.LocatedNode.Entry;
+import dev.ordeal.yaml.LocatedNode.Mapping;
 import dev.ordeal.yaml.Position;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tools.jackson.databind.json.JsonMapper;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Sets one scalar in YAML text, and keeps its layout and comments. */
+/**
+ * Changes one key in YAML text, and keeps its layout and comments. Each result is read again. It is
+ * empty if it would differ in anything else, as it can with anchors.
+ */
 final class YamlEdit {
-  private static final Pattern SCALAR = Pattern.compile(":(\\s+('[^']*'|\"[^\"]*\"|[^\\s,}#]+))?");
+  /** A value in quotes, in a flow mapping, or up to a comment. */
+  private static final List<String> SCALARS =
+      List.of(
+          "'(?:[^']|'')*+'|\"(?:[^\"\\\\]|\\\\.)*+\"|[^\\s,}#][^\\s,}]*",
+          "[^\\s#].*?(?=\\s+#|\\s*$)");
 
-  private YamlEdit() {}
+  private final UserFile file;
 
-  /** Empty if the result would differ in anything else, as it can with anchors. */
+  private YamlEdit(UserFile file) {
+    this.file = file;
+  }
+
   static Optional<UserFile> set(UserFile file, String path, String value) {
-    if (!(file.at("").orElse(null) instanceof LocatedNode.Mapping root)) {
+    if (!(file.at("").orElse(null) instanceof Mapping root)) {
       return Optional.empty();
     }
-    List<String> lines = new ArrayList<>(List.of(file.text().split("\r?\n", -1)));
-    set(lines, root, List.of(path.split("\\.")), value);
-    UserFile changed = file.with(String.join(file.text().contains("\r\n") ? "\r\n" : "\n", lines));
+    List<String> keys = Setting.keys(path);
+    String scalar = Setting.yaml(value);
     var expected = (ObjectNode) file.json("");
-    Setting.put(expected, path, file.with("value: " + value).json("value").toString());
-    return Optional.of(changed)
-        .filter(_ -> JsonMapper.shared().readTree(expected.toString()).equals(changed.json("")));
+    Setting.parent(expected, keys).set(keys.getLast(), file.with("value: " + scalar).json("value"));
+    var edit = new YamlEdit(file);
+    return Optional.of(file)
+        .filter(_ -> expected.equals(file.json("")))
+        .or(() -> edit.first(edit.set(root, keys, scalar), expected));
   }
 
-  private static void set(
-      List<String> lines, LocatedNode.Mapping parent, List<String> keys, String value) {
-    Optional<LocatedNode.Entry> entry = parent.entry(keys.getFirst());
+  /** Empty also if the new name is taken. */
+  static Optional<UserFile> rename(UserFile file, String path, String name) {
+    List<String> keys = Setting.keys(path);
+    return entry(file, path)
+        .flatMap(entry -> {
+          var expected = (ObjectNode) file.json("");
+          ObjectNode parent = Setting.parent(expected, keys);
+          if (parent.has(name)) {
+            return Optional.empty();
+          }
+          parent.set(name, parent.remove(keys.getLast()));
+          var edit = new YamlEdit(file);
+          EditedLines lines =
+              edit.lines()
+                  .change(
+                      entry.key().position(),
+                      rest ->
+                          rest.replaceFirst(
+                              Pattern.quote(keys.getLast()), Matcher.quoteReplacement(name)));
+          return edit.first(Stream.of(lines), expected);
+        });
+  }
+
+  static Optional<Entry> entry(UserFile file, String path) {
+    Optional<LocatedNode> node = file.at("");
+    Optional<Entry> entry = Optional.empty();
+    for (String key : Setting.keys(path)) {
+      entry = node.orElse(null) instanceof Mapping parent ? parent.entry(key) : Optional.empty();
+      node = entry.map(Entry::value);
+    }
+    return entry;
+  }
+
+  private EditedLines lines() {
+    return new EditedLines(file.text());
+  }
+
+  private Optional<UserFile> first(Stream<EditedLines> attempts, JsonNode expected) {
+    return attempts
+        .map(lines -> file.with(lines.text()))
+        .filter(changed -> changed.json("").equals(expected))
+        .findFirst();
+  }
+
+  private Stream<EditedLines> set(Mapping parent, List<String> keys, String value) {
+    Optional<Entry> entry = parent.entry(keys.getFirst());
     List<String> rest = keys.subList(1, keys.size());
     if (entry.isEmpty()) {
-      add(lines, parent, keys, value);
-    } else if (entry.get().value() instanceof LocatedNode.Mapping inner && !rest.isEmpty()) {
-      set(lines, inner, rest, value);
-    } else {
-      Position key = entry.get().key().position();
-      String line = lines.get(key.line() - 1);
-      Matcher old = SCALAR.matcher(line);
-      if (old.find(key.column() - 1)) {
-        lines.set(
-            key.line() - 1,
-            line.substring(0, old.start()) + ": " + flow(rest, value) + line.substring(old.end()));
-      }
+      return add(parent, keys, value);
     }
+    if (entry.get().value() instanceof Mapping inner && !rest.isEmpty()) {
+      return set(inner, rest, value);
+    }
+    String replacement = Matcher.quoteReplacement(flow(rest, value));
+    Position key = entry.get().key().position();
+    return Stream.concat(
+        SCALARS.stream()
+            .map(scalar ->
+                lines()
+                    .change(
+                        key,
+                        old ->
+                            old.replaceFirst(
+                                "^([^:]*:\\s*)(?:" + scalar + ")", "$1" + replacement))),
+        Stream.of(lines().change(key, old -> old.replaceFirst(":", ": " + replacement))));
   }
 
-  private static void add(
-      List<String> lines, LocatedNode.Mapping parent, List<String> keys, String value) {
-    Position start = parent.position();
-    String line = lines.get(start.line() - 1);
-    if (line.startsWith("{", start.column() - 1)) {
-      lines.set(
-          start.line() - 1,
-          "%s %s: %s,%s"
-              .formatted(
-                  line.substring(0, start.column()),
-                  keys.getFirst(),
-                  flow(keys.subList(1, keys.size()), value),
-                  line.substring(start.column())));
-    } else if (!parent.entries().isEmpty()) {
-      Position first = parent.entries().getFirst().key().position();
-      for (int depth = 0; depth < keys.size(); depth++) {
-        lines.add(
-            first.line() - 1 + depth,
-            " ".repeat(first.column() - 1 + 2 * depth)
-                + keys.get(depth)
-                + (depth == keys.size() - 1 ? ": " + value : ":"));
-      }
+  private Stream<EditedLines> add(Mapping parent, List<String> keys, String value) {
+    if (lines().from(parent.position()).startsWith("{")) {
+      String entry = keys.getFirst() + ": " + flow(keys.subList(1, keys.size()), value);
+      return Stream.of(
+          lines().change(parent.position(), old -> "{ " + entry + "," + old.substring(1)));
     }
+    // The end of the file suits a new section. A merged key is elsewhere, so each key is tried.
+    return parent.entries().stream()
+        .map(entry -> entry.key().position())
+        .flatMap(key ->
+            Stream.of(key.column() == 1 ? lines().count() + 1 : aboveComments(key), key.line())
+                .map(line -> insert(line, key.column() - 1, keys, value)));
+  }
+
+  private int aboveComments(Position key) {
+    EditedLines lines = lines();
+    int line = key.line();
+    while (line > 1 && lines.line(line - 1).strip().startsWith("#")) {
+      line--;
+    }
+    return line;
+  }
+
+  private EditedLines insert(int line, int indent, List<String> keys, String value) {
+    EditedLines lines = lines();
+    for (int depth = 0; depth < keys.size(); depth++) {
+      lines.insert(
+          line,
+          " ".repeat(indent + 2 * depth)
+              + keys.get(depth)
+              + (depth == keys.size() - 1 ? ": " + value : ":"));
+    }
+    return lines;
   }
 
   private static String flow(List<String> keys, String value) {

@@ -27,7 +27,7 @@ class PatchTest {
           """
           a:/  b: 1 # why/      | a:/  b: 2 # why/
           a:/    c: 1/          | a:/    b: 2/    c: 1/
-          c: 1/                 | a:/  b: 2/c: 1/
+          c: 1/                 | c: 1/a:/  b: 2/
           a: {c: 1, b: "x y"}/  | a: {c: 1, b: 2}/
           a: { c: 1 }/          | a: { b: 2, c: 1 }/
           a:/c: 1/              | a: { b: 2 }/c: 1/
@@ -51,9 +51,9 @@ class PatchTest {
                 Setting.AGENT_CHECK,
                 Setting.dynamic("loop_wait", 1),
                 Setting.dynamic("check_timeline", true)));
-    Files.writeString(folder.resolve("diff"), patch.diff());
+    patch.write(folder.resolve("diff"));
     assertThat(
-            new ProcessBuilder("git", "apply", "-p0", "--unidiff-zero", "diff")
+            new ProcessBuilder("git", "apply", "-p0", "diff")
                 .directory(folder.toFile())
                 .start()
                 .waitFor())
@@ -104,7 +104,7 @@ class PatchTest {
         "rise 1 maxconn 50");
     Subject subject = subject("patroni.yml", "haproxy.cfg");
     assertThat(subject.connectionLimit()).hasValue(100);
-    assertThat(new Patch(subject, List.of(Setting.CONNECTION_LIMIT)).diff())
-        .endsWith("- maxconn 100 # few\n+ maxconn 2000 # few\n");
+    assertThat(new Patch(subject, List.of(Setting.CONNECTION_LIMIT)).shown())
+        .endsWith("global:\n- maxconn 100\n+ maxconn 2000\n");
   }
 }
