@@ -10,13 +10,19 @@ describes_running_cluster() {
   return 1
 }
 
+# is_review ARGUMENTS…: whether the command only reads files or a URL, whatever its other arguments are.
+is_review() { [[ ${1:-} == assess && " $* " == *" --plan "* ]]; }
+
 # Approximates the answer of the class CommandNeeds. LauncherTest compares the two.
 guess_needs() {
   local argument name needs=containers
+  if is_review "$@"; then echo nothing && return; fi
   [ "$1" != adopt ] || [[ " $* " == *" --start "* ]] || needs=nothing
   for argument in "${@:2}"; do
     case $argument in
-      --confirm | --confirm=* | http://* | https://*) echo running-cluster && return ;;
+      --confirm | --confirm=*) echo running-cluster && return ;;
+      # An assessment of a URL runs on a copy.
+      http://* | https://*) [ "$1" = assess ] || { echo running-cluster && return; } ;;
       -h | --help | -V | --version | --from | --from=* | [Ss]imulated | --world=[Ss]imulated) needs=nothing ;;
     esac
     if describes_running_cluster . "${argument#--environment=}"; then echo running-cluster && return; fi

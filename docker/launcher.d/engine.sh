@@ -60,7 +60,7 @@ is_for_engine_host() {
   [ -z "$jdk" ] && engine_answers
 }
 
-# Only commands for a running cluster take a URL, and they never run in a container.
+# Only commands for a running cluster need a URL with a password, and they never run in a container.
 run_on_engine_host() {
   require_files "$@"
   [ -z "$hidden" ] || fail 2 "an argument contains a password, which would be visible on the engine's host; remove it"

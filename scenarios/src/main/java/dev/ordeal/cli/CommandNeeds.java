@@ -64,6 +64,7 @@ enum CommandNeeds {
     List<String> worlds = values(call, "--world");
     if (call.isUsageHelpRequested()
         || call.isVersionHelpRequested()
+        || (call.commandSpec().name().equals("assess") && call.hasMatchedOption("--plan"))
         || !(worlds.isEmpty() || worlds.contains("containers"))) {
       return Optional.of(NOTHING);
     }

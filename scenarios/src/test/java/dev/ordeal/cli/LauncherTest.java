@@ -290,6 +290,16 @@ class LauncherTest {
   }
 
   @Test
+  void a_review_starts_one_jvm_and_sets_no_engine_up() throws Exception {
+    writeProgram("jdk/bin/java", "echo \"${*: -1}\" >>" + home.resolve("starts"));
+    writeProgram("docker/setup", "echo setup >>" + home.resolve("starts"));
+
+    launched("assess containers/patroni.yml --plan", Map.of("DOCKER_HOST", "tcp://docker:2375"));
+
+    assertThat(home.resolve("starts")).hasContent("--plan");
+  }
+
+  @Test
   void the_variable_of_the_github_action_adds_no_argument() throws Exception {
     writeJava("jdk", "echo \"$*\"");
 
@@ -403,6 +413,9 @@ class LauncherTest {
           calibrate                                                | containers
           doctor                                                   | containers
           assess HOME                                              | containers
+          assess http://db1:8008                                   | containers
+          assess http://db1:8008 --plan                            | nothing
+          assess HOME/environments/shop.yaml --plan                | nothing
           adopt --start                                            | containers
           adopt                                                    | nothing
           calibrate --from=runs                                    | nothing
