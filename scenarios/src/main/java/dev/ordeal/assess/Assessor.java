@@ -228,7 +228,7 @@ public final class Assessor {
       throws IOException {
     var copy =
         PatchedCopy.write(
-            new Patch(subject, settings), Files.createDirectories(scratch.resolve(name)));
+            new Patch(subject, settings), folder.resolve(name + "-cluster"), scratch.resolve(name));
     var problems = new Problems();
     Optional<EnvironmentPlan> plan = Drafts.read(copy.environment(), problems);
     if (plan.isEmpty()) {

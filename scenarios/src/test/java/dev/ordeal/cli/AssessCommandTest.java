@@ -11,11 +11,7 @@ import dev.ordeal.yaml.Scalars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,36 +139,34 @@ class AssessCommandTest {
   }
 
   @Test
-  void the_changes_in_the_order_of_the_page_add_up_to_the_patch_that_it_names() throws Exception {
+  void the_page_names_the_patch_and_has_none_of_its_passwords() throws Exception {
     PlantedWeakness.write(
         folder, "    synchronous_mode: quorum\n", "", "use_pg_rewind: true", "use_slots: true");
-    Assessment found = result(assess("--only=lagging-replication", "--rpo=0", "--no-proof"));
-    List<String> original = Files.readAllLines(folder.resolve("patroni.yml"));
-    List<String> stepwise = original;
-    assertThat(found.weaknesses()).hasSize(2);
-    for (Weakness weakness : found.weaknesses()) {
-      stepwise = patched(stepwise, weakness.diff());
-    }
-    assertThat(stepwise)
-        .isEqualTo(patched(original, Files.readString(assessmentFolder().resolve("advice.patch"))));
-    assertThat(assessmentFolder().resolve("index.html"))
+    assess("--only=lagging-replication", "--rpo=0", "--no-proof");
+    assertThat(assessmentFolder().resolve("advice.patch"))
         .content()
-        .contains("href=\"advice.patch\"")
-        .doesNotContain("<details");
-    assertThat(assessmentFolder().resolve("assessment.md")).content().contains("`advice.patch`");
+        .contains("+    synchronous_mode: quorum", "+      use_pg_rewind: true", "made-up");
+    for (String shared : List.of("index.html", "assessment.md")) {
+      assertThat(assessmentFolder().resolve(shared))
+          .content()
+          .contains("advice.patch", "synchronous_mode: quorum")
+          .doesNotContain("made-up");
+    }
   }
 
-  /** Applies hunks without context by their line numbers, as {@code patch} does. */
-  private static List<String> patched(List<String> lines, String diff) {
-    List<String> result = new ArrayList<>(lines);
-    Matcher hunk = Pattern.compile("@@ -(\\d+),(\\d+) .*\n(?:-.*\n)*((?:\\+.*\n)*)").matcher(diff);
-    for (MatchResult each : hunk.results().toList().reversed()) {
-      int count = Integer.parseInt(each.group(2));
-      int at = Integer.parseInt(each.group(1)) - Math.min(1, count);
-      result.subList(at, at + count).clear();
-      result.addAll(at, each.group(3).lines().map(line -> line.substring(1)).toList());
-    }
-    return result;
+  @Test
+  void a_scenario_with_the_advice_runs_again_after_the_assessment() throws Exception {
+    PlantedWeakness.write(folder, "    failsafe_mode: true\n", "");
+    Assessment found = result(assess("--only=store-outage,proxy-loss"));
+    assertThat(found.advised()).as("although a second proxy cannot be simulated").isNotEmpty();
+    Called again =
+        Called.with(
+            "run",
+            assessmentFolder().resolve("advised/store-outage.yaml").toString(),
+            "--world=simulated",
+            "--runs=" + folder.resolve("again"));
+    assertThat(again.error()).isEmpty();
+    assertThat(again.exitCode()).isZero();
   }
 
   private Path assessmentFolder() throws IOException {

@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  */
 final class HaproxyEdit {
   /** A word as it is written, with its quotes and escapes. */
-  private static final String WORD =
-      "(?:[^\\s#\"'\\\\]|\\\\.|\"(?:[^\"\\\\]|\\\\.)*+\"|'[^']*+')++";
+  static final String WORD = "(?:[^\\s#\"'\\\\]|\\\\.|\"(?:[^\"\\\\]|\\\\.)*+\"|'[^']*+')++";
 
   private static final List<String> TIMEOUTS_OF_FRONTENDS = List.of("client", "client-fin");
 
@@ -187,6 +186,9 @@ final class HaproxyEdit {
     Predicate<Section> isSet =
         each -> each.timeout(name).filter(word -> word.text().equals(value)).isPresent();
     for (Section each : withTimeout(name).filter(isSet.negate()).toList()) {
+      if (TIMEOUTS_OF_FRONTENDS.contains(name) && leadsToOtherService(each)) {
+        return Optional.empty();
+      }
       each.own().reversed().stream()
           .filter(line -> line.is("timeout", name))
           .findFirst()
@@ -206,11 +208,22 @@ final class HaproxyEdit {
 
   private boolean acceptsWrites(Section each) {
     return each.kind().matches("listen|frontend")
-        && (each.equals(section)
-            || each.lines().stream()
-                .anyMatch(line ->
-                    line.is("default_backend", section.name())
-                        || line.is("use_backend", section.name())));
+        && (each.equals(section) || targets(each).anyMatch(section.name()::equals));
+  }
+
+  private static Stream<String> targets(Section entry) {
+    return entry.lines().stream()
+        .filter(line -> line.is("default_backend") || line.is("use_backend"))
+        .map(line -> line.text(1));
+  }
+
+  /** The port for reads is no other service, since it leads to the same servers. */
+  private boolean leadsToOtherService(Section entry) {
+    return sections(file).stream()
+        .filter(each -> each.kind().matches("listen|backend"))
+        .filter(each -> targets(entry).anyMatch(each.name()::equals))
+        .flatMap(each -> HaproxyServer.of(each).stream())
+        .anyMatch(server -> allServers(own -> !own.address().equals(server.address())));
   }
 
   private Optional<UserFile> raiseLimits(int value) {

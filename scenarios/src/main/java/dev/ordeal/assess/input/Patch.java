@@ -146,11 +146,15 @@ public final class Patch {
     boolean any = false;
     for (UserFile file : files.stream().filter(which).toList()) {
       Optional<UserFile> changed = change.apply(file);
+      String what = path + " in " + ReportedCluster.title(file);
       if (changed.isEmpty()) {
-        omissions.add(new Omission(path + " in " + file.path(), reason(file, setting)));
+        omissions.add(new Omission(what, reason(file, setting)));
       } else if (!changed.get().equals(file)) {
         files.set(files.indexOf(file), changed.get());
         edits.add(new Edit(file.path(), setting, path));
+        if (ReportedCluster.made(file) && file.kind() == Kind.PATRONI) {
+          omissions.add(new Omission(what, "that file was not given"));
+        }
       }
       any |= changed.isPresent();
     }
@@ -181,7 +185,9 @@ public final class Patch {
   public Written write(Path file) throws IOException {
     var patch = new PatchFile(omissions());
     for (int i : changed()) {
-      patch.add(subject.files().get(i), files.get(i));
+      if (!ReportedCluster.made(files.get(i))) {
+        patch.add(subject.files().get(i), files.get(i));
+      }
     }
     return patch.write(file, command());
   }

@@ -28,17 +28,30 @@ import tools.jackson.databind.node.ObjectNode;
  * @param reconfigure the dynamic settings that each scenario has to set first, as YAML
  */
 public record PatchedCopy(Path environment, Optional<String> reconfigure) {
-  /** Why no copy can have this patch. */
+  private static final String PROXIES = "proxy.count";
+
+  /** Why no copy can have this patch, which is best that of a single piece of advice. */
   public static Optional<String> obstacle(Patch patch, boolean simulated) {
     EnvironmentPlan plan = patch.subject.plan();
     if (plan.offers(Capability.MANAGED_SETTINGS)) {
-      return Optional.empty();
+      if (simulated && number(patch, PROXIES).filter(count -> count > 1).isPresent()) {
+        return Optional.of("several proxies cannot be simulated");
+      }
+      return patch.elsewhere.stream()
+          .filter(setting -> setting.environmentKey().isEmpty())
+          .map(setting -> "`%s` cannot be set in the given files".formatted(setting.name()))
+          .findFirst();
     }
     if (!(plan.kind() instanceof ComposePlan compose)) {
       return Optional.of("Ordeal does not change a cluster that already runs");
     }
     if (patch.elsewhere.stream().anyMatch(setting -> setting.place() == Setting.Place.TOPOLOGY)) {
       return Optional.of("Ordeal cannot add services to a Compose project");
+    }
+    if (patch.settings.stream()
+        .anyMatch(each ->
+            each.place() == Setting.Place.LOCAL || each.place() == Setting.Place.KEY_NAME)) {
+      return Optional.of("Ordeal does not change patroni.yml in a Compose project");
     }
     boolean changesProxy =
         patch.settings.stream().anyMatch(setting -> setting.place() == Setting.Place.HAPROXY);
@@ -47,10 +60,26 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
   }
 
   /**
-   * @param folder receives copies of the user's files, with their passwords
+   * @param folder receives the files without their secrets, so that it can be kept and shared
+   * @param scratch a private folder, used instead if a Compose project needs the secrets
    */
-  public static PatchedCopy write(Patch patch, Path folder) throws IOException {
-    return write(patch, copies(patch.files, folder), folder);
+  public static PatchedCopy write(Patch patch, Path folder, Path scratch) throws IOException {
+    if (needsSecrets(patch)) {
+      return write(patch, copies(patch.files, scratch), scratch);
+    }
+    return write(patch, copies(patch.files.stream().map(Secretless::of).toList(), folder), folder);
+  }
+
+  /** Ordeal's own members have their own passwords, but those of a project have the user's. */
+  private static boolean needsSecrets(Patch patch) throws IOException {
+    return patch.subject.plan().kind() instanceof ComposePlan
+        && (movable(patch.subject).at("/compose/logins").findValues("password").stream()
+                .anyMatch(
+                    value -> value.isValueNode() && !value.asString("").matches("\\$\\{\\w+}|"))
+            || UserFile.ofKind(patch.files, Kind.HAPROXY).stream()
+                .filter(file -> !patch.subject.files().contains(file))
+                .anyMatch(file ->
+                    !Secretless.of(file).text().equals(Secretless.uncommented(file.text()))));
   }
 
   /** See {@link Patch#applied}. */
@@ -87,7 +116,7 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
         before.patroniVersion(),
         before.postgresqlVersion(),
         number(patch, "store.members").or(before::storeMembers),
-        number(patch, "proxy.count").or(before::proxies),
+        number(patch, PROXIES).or(before::proxies),
         before.watchdog(),
         before.dataChecksums(),
         before.pooler());
@@ -101,10 +130,11 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
   }
 
   private static List<UserFile> copies(List<UserFile> files, Path folder) throws IOException {
+    Files.createDirectories(folder);
     List<UserFile> copies = new ArrayList<>();
     for (UserFile file : files) {
       Path copy =
-          Files.createDirectories(folder.resolve("" + copies.size()))
+          Files.createDirectories(folder.toAbsolutePath().resolve("" + copies.size()))
               .resolve(file.path().getFileName());
       copies.add(new UserFile(AtomicFile.save(copy, file.text()), file.text(), file.kind()));
     }
@@ -124,7 +154,8 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
       compose.files().forEach(file -> files.add(file.toAbsolutePath().toString()));
       files.add(
           AtomicFile.save(
-                  folder.resolve("override.yaml"), "services: " + mounts(compose, patch, copies))
+                  folder.toAbsolutePath().resolve("override.yaml"),
+                  "services: " + mounts(compose, patch, copies))
               .toString());
       patch.settings.stream()
           .filter(each -> each.place() == Setting.Place.DYNAMIC)

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 final class ShownChange {
   private static final Pattern SECRET_KEY =
       Pattern.compile("(?i).*(pass|secret|token|auth|key$|conninfo|command).*");
-  private static final Pattern PLAIN_VALUE = Pattern.compile("[\\w.*-]*");
+  private static final Pattern PLAIN_VALUE = Pattern.compile("[\\w.-]*");
   private static final Pattern OPTION_WITH_VALUE =
       Pattern.compile(
           "(down|fast)?inter|rise|fall|port|maxconn|maxqueue|weight|verify|status|meth|uri"
@@ -46,7 +46,7 @@ final class ShownChange {
    */
   static String ofYaml(
       UserFile before, UserFile after, Collection<String> paths, Collection<Setting> renamings) {
-    var text = new StringBuilder(before.path() + ":\n");
+    var text = new StringBuilder(ReportedCluster.title(before) + ":\n");
     for (Setting each : renamings) {
       text.append("- %s: ...\n+ %s: ...\n".formatted(each.name(), each.newPath()));
     }

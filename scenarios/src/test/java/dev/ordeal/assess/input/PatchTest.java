@@ -32,6 +32,11 @@ class PatchTest {
           a: { c: 1 }/          | a: { b: 2, c: 1 }/
           a:/c: 1/              | a: { b: 2 }/c: 1/
           c: &x { b: 1 }/a: *x/ |
+          a:/  # why/  c: 1/    | a:/  b: 2/  # why/  c: 1/
+          a:/  b: x y # why/    | a:/  b: 2 # why/
+          a:/  b: # why/        | a:/  b: 2 # why/
+          a:/  b: 1/  b: 3      | a:/  b: 1/  b: 2
+          c: 1/.../             | a:/  b: 2/c: 1/.../
           """)
   void yaml_keeps_its_layout_and_all_other_values(String before, String after) {
     for (String end : List.of("\n", "\r\n")) {
@@ -39,6 +44,27 @@ class PatchTest {
       assertThat(YamlEdit.set(file, "a.b", "2").map(changed -> changed.text().replace(end, "/")))
           .isEqualTo(Optional.ofNullable(after));
     }
+  }
+
+  @Test
+  void a_misspelt_key_keeps_its_value_also_in_a_running_cluster() throws IOException {
+    PlantedWeakness.write(folder, "loop_wait", "loop_wiat", "ttl: 20", "ttl: 20\n    tll: 9");
+    var patch =
+        new Patch(
+            subject("patroni.yml"),
+            List.of(
+                Setting.dynamic("postgresql.parameters.auto_explain.log_format", "a 'b'"),
+                Setting.rename("bootstrap.dcs.loop_wiat", "loop_wait"),
+                Setting.rename("bootstrap.dcs.tll", "ttl")));
+    assertThat(patch.files.getFirst().text())
+        .contains("    loop_wait: 2 # seconds\n", "{ auto_explain.log_format: \"a 'b'\", sync");
+    assertThat(patch.omissions())
+        .extracting(Patch.Omission::reason)
+        .containsExactly("the file already has `ttl`");
+    assertThat(patch.command())
+        .isEqualTo(
+            "patronictl edit-config --set loop_wiat=null --set loop_wait=2 --set"
+                + " 'postgresql.parameters.auto_explain.log_format=\"a '\\''b'\\''\"'");
   }
 
   @Test

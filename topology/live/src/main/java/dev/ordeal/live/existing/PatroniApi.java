@@ -13,6 +13,7 @@ import dev.ordeal.live.probes.AgentTimesProbe;
 import dev.ordeal.live.probes.ReferenceAgent;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,10 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
@@ -106,9 +111,14 @@ public record PatroniApi(String url) {
    * @param expected a key that the answer must have; blank for none
    * @throws UnsupportedProject if Patroni does not answer there
    */
-  JsonNode get(String path, String expected) {
+  public JsonNode get(String path, String expected) {
     try {
-      JsonNode answer = JsonMapper.shared().readTree(service().get(path, LIMIT).body());
+      HttpService.Response response = response(path);
+      // The body of an error could be taken for an empty configuration.
+      if (response.status() != HttpURLConnection.HTTP_OK && !path.equals("/patroni")) {
+        throw new IOException("the answer has status " + response.status());
+      }
+      JsonNode answer = JsonMapper.shared().readTree(response.body());
       if (answer.isObject() && (expected.isEmpty() || answer.has(expected))) {
         return answer;
       }
@@ -122,6 +132,25 @@ public record PatroniApi(String url) {
                   e instanceof JacksonException
                       ? "the answer is not JSON"
                       : e instanceof UnknownHostException ? "unknown host" : e.getMessage()));
+    }
+  }
+
+  /** The limit of each read alone would not end an answer that goes on arriving. */
+  private HttpService.Response response(String path) throws IOException {
+    HttpService service = service();
+    var request = new FutureTask<>(() -> service.get(path, LIMIT));
+    Thread.ofVirtual().start(request);
+    try {
+      return request.get(2 * LIMIT.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+    } catch (TimeoutException e) {
+      throw new IOException("the answer did not end in time", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } finally {
+      request.cancel(true);
     }
   }
 
