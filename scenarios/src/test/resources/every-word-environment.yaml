@@ -28,6 +28,7 @@ proxy:
   retries: 3
   redispatch: on
   configuration-file: ../../../../topology/model/src/test/resources/configuration/percona/haproxy.cfg
+  node-files: ../../../../topology/model/src/test/resources/configuration/percona/patroni.yml
 agent:
   configuration-file: ../../../../topology/model/src/test/resources/configuration/percona/patroni.yml
   kind: patroni # reference

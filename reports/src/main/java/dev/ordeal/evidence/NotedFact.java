@@ -61,6 +61,14 @@ public sealed interface NotedFact {
     }
   }
 
+  /** The cluster was healthy, but its route let no write through, so no step was run. */
+  record WritesDoNotPass() implements NotedFact {
+    @Override
+    public String words() {
+      return "no step was run, since writes do not pass through the clients' route";
+    }
+  }
+
   /** The final healing stopped or undid a command that was no fault. */
   record CommandsUndone() implements NotedFact {
     @Override

@@ -57,6 +57,7 @@ final class Masking {
       case NotedFact.StepSkipped f -> new NotedFact.StepSkipped(of(f.step()), of(f.reason()));
       case NotedFact.ReadBackFailed f -> new NotedFact.ReadBackFailed(of(f.reason()));
       case NotedFact.ArchiveFed _,
+          NotedFact.WritesDoNotPass _,
           NotedFact.CommandsUndone _,
           NotedFact.LongQueriesEnded _,
           NotedFact.SecretUnmasked _ ->

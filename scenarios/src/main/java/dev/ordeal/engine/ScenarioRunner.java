@@ -4,6 +4,7 @@ import dev.ordeal.checks.EveryNodeStreamsAgain;
 import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.engine.RunInterruption.Aborted;
 import dev.ordeal.environment.Waiting;
+import dev.ordeal.environment.running.Baseline;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.environment.running.Inspection;
 import dev.ordeal.evidence.Event;
@@ -169,6 +170,10 @@ final class ScenarioRunner {
             isClusterWarm && application.isEmpty() && scenario.workload().background().isEmpty()
                 ? restOfShortWarmUp(loadStarted)
                 : scenario.warmUp());
+    if (passesNoWrite()) {
+      endWithoutSteps();
+      return;
+    }
     steps.resolver().rememberFirstLeader();
     enter(Phase.FAULTS);
     run.interruption().pause(ScenarioEngine.offset(scenario, run.world()));
@@ -198,6 +203,26 @@ final class ScenarioRunner {
         new ReplayBacklog(run).awaitNone(scenario.settle());
       }
     }
+  }
+
+  /** Whether a user's route took no write at the start, nor since. */
+  private boolean passesNoWrite() {
+    return scenario.workload().writesPerSecond() > 0
+        && !scenario.plan().offers(Capability.RUNNING_CLUSTER)
+        && environment.baseline().filter(Baseline::passesNoWrite).isPresent()
+        && !run.acknowledgements().anySince(0);
+  }
+
+  /** Faults would show nothing about a cluster that serves no write without them. */
+  private void endWithoutSteps() {
+    run.note(new NotedFact.WritesDoNotPass());
+    enter(Phase.SETTLE);
+    int index = scenario.steps().size();
+    recorder.record(
+        new Event.StepStarted(recorder.nowNs(), index, "settle", Event.StepStarted.SETTLE));
+    recorder.record(
+        new StepResult.Missed("the cluster is healthy, but no write passes through its route")
+            .event(recorder.nowNs(), index));
   }
 
   /** Continues after the time limit: the checks judge what was observed until then. */

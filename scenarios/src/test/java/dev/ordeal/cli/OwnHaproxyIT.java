@@ -2,6 +2,8 @@ package dev.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.NotedFact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -120,6 +122,29 @@ class OwnHaproxyIT {
 
     assertThat(run.exitCode()).as(run.output() + run.error()).isZero();
     assertThat(run.output()).doesNotContain("the run begins although");
+  }
+
+  @Test
+  @Tag("full")
+  void no_write_passes_through_wrong_ports() throws IOException {
+    Called run =
+        MistakenProxyTest.run(folder, "server a a:5433 port 8008;server b b:5432 port 8080");
+
+    assertThat(run.exitCode()).as(run.output() + run.error()).isEqualTo(1);
+    assertThat(MistakenProxyTest.evidence(folder).hasNoted(new NotedFact.WritesDoNotPass()))
+        .isTrue();
+  }
+
+  @Test
+  @Tag("full")
+  void writes_do_not_resume_if_all_servers_have_one_address() throws IOException {
+    Called run =
+        MistakenProxyTest.run(folder, "server a a:5432 port 8008;server b a:5432 port 8008 addr b");
+
+    assertThat(run.exitCode()).as(run.output() + run.error()).isEqualTo(1);
+    assertThat(MistakenProxyTest.evidence(folder).of(Event.StepEnded.class).limit(2))
+        .extracting(Event.StepEnded::done)
+        .containsExactly(true, false);
   }
 
   @Test

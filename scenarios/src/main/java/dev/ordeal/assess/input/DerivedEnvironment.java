@@ -117,6 +117,10 @@ final class DerivedEnvironment {
   private void proxy(UserFile file) {
     keys.putObject("proxy")
         .put(ImportedFiles.KEY, file.path().toAbsolutePath().normalize().toString());
+    for (UserFile node : nodes) {
+      keys.withArray("/proxy/" + ImportedFiles.NODE_FILES)
+          .add(node.path().toAbsolutePath().normalize().toString());
+    }
   }
 
   private void route() {
@@ -130,6 +134,8 @@ final class DerivedEnvironment {
       assumptions.add("PgBouncer on each node, in transaction mode; correct it with --pooler");
     } else if (facts.pooler().isEmpty()) {
       assumptions.add("no pooler on the nodes; correct it with --pooler");
+    } else if (keys.at("/proxy/" + ImportedFiles.KEY).isString()) {
+      keys.put("pooler", false);
     }
   }
 

@@ -1,10 +1,10 @@
 package dev.ordeal.assess.input;
 
 import dev.ordeal.assess.input.UserFile.Kind;
-import dev.ordeal.environment.configuration.HaproxyRoute;
 import dev.ordeal.environment.configuration.HaproxyServer;
 import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniStore;
+import dev.ordeal.environment.configuration.RouteMistakes;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -130,7 +130,8 @@ final class SettledFacts {
         .findFirst()
         .flatMap(UserFile::writes)
         .flatMap(writes ->
-            HaproxyRoute.leadsToPooler(writes)
+            RouteMistakes.leadsToPooler(
+                    writes, files.stream().flatMap(file -> file.patroni().stream()).toList())
                 ? Optional.of(true)
                 : only(
                     HaproxyServer.of(writes).stream()

@@ -11,6 +11,8 @@ import dev.ordeal.environment.configuration.HaproxyRoute;
 import dev.ordeal.environment.configuration.HaproxyRoute.Side;
 import dev.ordeal.environment.configuration.HaproxyServer;
 import dev.ordeal.environment.configuration.ImportedProxy;
+import dev.ordeal.environment.configuration.ProxyModel;
+import dev.ordeal.environment.configuration.ProxyModel.Check;
 import dev.ordeal.environment.configuration.ProxyModel.Request;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
@@ -33,10 +35,16 @@ public final class ImportedHaproxyConfiguration {
   private static final int RUNTIME_PORT = 9999;
   private static final String ADDED_READS = "ordeal-replicas";
 
+  /** These stand for a wrong port: nothing listens there on a node, and no agent on the proxy. */
+  private static final int CLOSED_PORT = 1;
+
+  private static final String NO_AGENT = "127.0.0.1";
+
   private final List<NodeName> nodes;
   private final int serverPort;
   private final ProxyPlan proxy;
   private final HaproxyRoute route;
+  private final ProxyModel model;
   private final Set<String> overridden;
   private final OverridingDirectives overrides;
   private final List<String> lines = new ArrayList<>();
@@ -48,6 +56,7 @@ public final class ImportedHaproxyConfiguration {
     this.serverPort = plan.pooler().isPresent() ? ServicePorts.POOLER : ServicePorts.POSTGRESQL;
     this.proxy = proxy;
     this.route = file.route().orElseThrow(ImportedHaproxyConfiguration::notKept);
+    this.model = file.model();
     this.overridden = file.overridden();
     this.overrides = new OverridingDirectives(proxy, overridden);
     addOwnGlobal();
@@ -160,24 +169,56 @@ public final class ImportedHaproxyConfiguration {
   /** The last server is also the pattern for nodes that the file does not know. */
   private void addServer(Section section, HaproxyServer server, Line line, boolean isLast) {
     String options = quoted(replaced(section, line).skip(HaproxyServer.firstOption(line)));
-    route
-        .nodes()
-        .indexOf(section, server)
-        .filter(index -> index < nodes.size())
-        .ifPresent(index -> add(line, server(section.name(), server.name(), index, options)));
-    if (isLast && route.sides().stream().anyMatch(side -> side.backend().equals(section))) {
+    Optional<ProxyModel.Server> wired = modelOf(section, server);
+    if (wired.isEmpty()) {
+      route
+          .nodes()
+          .indexOf(section, server)
+          .filter(index -> index < nodes.size())
+          .ifPresent(index -> add(line, server(section.name(), server.name(), index, options)));
+      return;
+    }
+    if (Math.max(wired.get().node(), wired.get().target()) < nodes.size()) {
+      add(line, server(section.name(), server.name(), wired.get(), options));
+    }
+    if (isLast) {
       String shared = options.replaceAll("(^| )(id|guid) \\S+", "");
       for (int index : route.nodes().unassigned(nodes.size())) {
-        add(line, server(section.name(), "ordeal-" + nodes.get(index), index, shared));
+        String name = "ordeal-" + nodes.get(index);
+        add(line, server(section.name(), name, wired.get().on(index), shared));
       }
     }
   }
 
+  /** Empty for a section that the route only refers to. */
+  private Optional<ProxyModel.Server> modelOf(Section section, HaproxyServer server) {
+    return route.sides().stream()
+        .filter(side -> side.backend().equals(section))
+        .map(side -> side.equals(route.writes()) ? model.writes() : model.reads())
+        .map(listener -> listener.servers().get(HaproxyServer.of(section).indexOf(server)))
+        .findFirst();
+  }
+
+  /** A wrong address, port or check stays wrong. */
+  private String server(String backend, String name, ProxyModel.Server wired, String options) {
+    String checked = "";
+    if (wired.check() == Check.MISDIRECTED) {
+      checked = " addr " + NO_AGENT + " port " + ServicePorts.REST;
+    } else if (wired.checked() != wired.target()) {
+      checked = " addr " + nodes.get(wired.checked());
+    }
+    int port = wired.hasClosedPort() ? CLOSED_PORT : serverPort;
+    return server(backend, name, nodes.get(wired.target()), port, options + checked);
+  }
+
   private String server(String backend, String name, int index, String options) {
-    NodeName node = nodes.get(index);
+    return server(backend, name, nodes.get(index), serverPort, options);
+  }
+
+  private String server(String backend, String name, NodeName node, int port, String options) {
     servers.computeIfAbsent(backend, _ -> new LinkedHashMap<>()).put(name, node);
     String rest = (options + " " + overrides.ofServers()).strip();
-    return "server %s %s:%d %s".formatted(quoted(name), node, serverPort, rest);
+    return "server %s %s:%d %s".formatted(quoted(name), node, port, rest);
   }
 
   /** The words of {@code line} with the ports of Ordeal's nodes and the limit on the lag. */

@@ -27,8 +27,8 @@ class ImportedHaproxyConfigurationTest {
       listen rw
         bind 198.18.0.1:6000
         option httpchk GET /primary
-        server a east:6432 check port 8009
-        server b west:6432
+        server a east:5433 check port 8009
+        server b west:5433
       """;
 
   @TempDir Path folder;
@@ -66,6 +66,21 @@ class ImportedHaproxyConfigurationTest {
     assertThat(file.serversOf(file.writes()))
         .isEqualTo(Map.of("a", new NodeName("node1"), "b", new NodeName("node2")));
     assertThat(file.serversOf(file.reads())).hasSize(2);
+  }
+
+  @Test
+  void wrong_ports_and_addresses_stay_wrong() throws IOException {
+    Files.writeString(
+        folder.resolve("patroni.yml"),
+        "restapi: {connect_address: 'east:8008'}\npostgresql: {connect_address: 'east:5432'}");
+    String environment = "proxy: {configuration-file: haproxy.cfg, node-files: patroni.yml}";
+
+    assertThat(lines(of(WRITES, environment)))
+        .contains("server a node1:1 check port 8008 addr 127.0.0.1 port 8008", "server b node2:1");
+    assertThat(lines(of(WRITES.replace("west:5433", "east:5433 check port 8010"), FILE)))
+        .contains(
+            "server a node1:5432 check port 8008",
+            "server b node1:5432 check port 8008 addr node2");
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import dev.ordeal.environment.configuration.HaproxyFile;
 import dev.ordeal.environment.configuration.HaproxyFile.Line;
 import dev.ordeal.environment.configuration.HaproxyFile.Section;
 import dev.ordeal.environment.configuration.HaproxyServer;
+import dev.ordeal.environment.configuration.ProxyModel.Timing;
 import dev.ordeal.evidence.ProxyChecks;
 import dev.ordeal.live.network.Credentials;
 import dev.ordeal.yaml.Problems;
@@ -90,15 +91,14 @@ public record RunningHaproxy(List<Section> sections) {
     return backendAt(port).map(HaproxyServer::of).orElse(List.of());
   }
 
-  /** How the servers behind {@code port} are checked; empty if not at all, or not all alike. */
+  /** How the slowest servers behind {@code port} are checked; empty if none is. */
   public Optional<ProxyChecks> checksAt(int port) {
-    List<ProxyChecks> checks =
+    List<Timing> timings =
         serversAt(port).stream()
-            .filter(HaproxyServer::isChecked)
-            .map(RunningHaproxy::checks)
-            .distinct()
+            .filter(server -> server.isChecked() && !server.has("disabled"))
+            .map(RunningHaproxy::timing)
             .toList();
-    return checks.size() == 1 ? Optional.of(checks.getFirst()) : Optional.empty();
+    return timings.isEmpty() ? Optional.empty() : Optional.of(checks(Timing.slowest(timings)));
   }
 
   /** The longest time until the checks of every server have followed a change. */
@@ -116,14 +116,24 @@ public record RunningHaproxy(List<Section> sections) {
         .orElse(Duration.ZERO);
   }
 
-  private static ProxyChecks checks(HaproxyServer server) {
-    return new ProxyChecks(
-        seconds(server.interval()),
-        seconds(server.intervalWhileChanging()),
-        seconds(server.intervalWhileDown()),
-        server.rise(),
+  private static Timing timing(HaproxyServer server) {
+    return new Timing(
+        server.interval(),
+        Optional.of(server.intervalWhileChanging()),
+        Optional.of(server.intervalWhileDown()),
         server.fall(),
+        server.rise(),
         server.shutsSessionsDown());
+  }
+
+  private static ProxyChecks checks(Timing timing) {
+    return new ProxyChecks(
+        seconds(timing.interval()),
+        seconds(timing.changing()),
+        seconds(timing.down()),
+        timing.rise(),
+        timing.fall(),
+        timing.shutdownSessions());
   }
 
   private static double seconds(Duration duration) {

@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -168,28 +167,17 @@ public final class HaproxyProbe implements ProxyProbe {
               .limit(backend.usesAllBackups() ? servers.size() : 1)
               .toList();
     }
-    Map<NodeName, ProxyLine> lines = new LinkedHashMap<>();
+    List<ProxyLine> lines = new ArrayList<>();
     for (Server server : servers) {
       boolean up = serving.contains(server);
       nodeAt
           .apply(server.address())
           .or(() -> Optional.ofNullable(backend.nodes().get(server.name())))
           .ifPresent(node ->
-              lines.merge(
-                  node,
+              lines.add(
                   new ProxyLine(
-                      backend.purpose(), node, up, server.sessions(), server.totalSessions()),
-                  HaproxyProbe::sum));
+                      backend.purpose(), node, up, server.sessions(), server.totalSessions())));
     }
-    return List.copyOf(lines.values());
-  }
-
-  private static ProxyLine sum(ProxyLine first, ProxyLine second) {
-    return new ProxyLine(
-        first.backend(),
-        first.node(),
-        first.up() || second.up(),
-        first.sessions() + second.sessions(),
-        first.totalSessions() + second.totalSessions());
+    return ProxyLine.merged(lines);
   }
 }

@@ -21,6 +21,7 @@ class RunningHaproxyTest {
         default-server inter 3s fastinter 1s on-marked-down shutdown-sessions
         server a a:5432 check
         server b b:5432 check
+        server c c:5432 check inter 1s rise 1
       backend ro
         server a a:5432
         server b b:5432

@@ -18,7 +18,7 @@ final class HaproxyConditions {
   /** HAProxy sets this variable itself. The default is the version in Ordeal's image. */
   private static final String VERSION_VARIABLE = "HAPROXY_STARTUP_VERSION";
 
-  private static final String VERSION = "3.0.11";
+  static final String VERSION = "3.0.11";
   private static final String OPENSSL_VERSION = "3.5.0";
 
   /** Those of Debian's build that configurations ask for. */
@@ -39,13 +39,16 @@ final class HaproxyConditions {
   private record Block(Position position, Branch branch) {}
 
   private final Map<String, String> variables;
+  private final Set<Position> inverted;
   private final Problems problems;
   private final Deque<Block> blocks = new ArrayDeque<>();
 
   /**
    * @param variables the environment, which may change while the file is read
+   * @param inverted the lines whose conditions are to have the opposite value
    */
-  HaproxyConditions(Map<String, String> variables, Problems problems) {
+  HaproxyConditions(Map<String, String> variables, Set<Position> inverted, Problems problems) {
+    this.inverted = inverted;
     this.variables = variables;
     this.problems = problems;
   }
@@ -95,10 +98,19 @@ final class HaproxyConditions {
     return blocks.isEmpty() || blocks.getFirst().branch() == Branch.TAKEN;
   }
 
+  /** The condition of {@code line}; empty if it has none. */
+  static String condition(Line line) {
+    return line.is(".if") || line.is(".elif")
+        ? line.words().stream().skip(1).map(Word::text).collect(Collectors.joining(" "))
+        : "";
+  }
+
   private Branch branch(Line line) {
-    String text = line.words().stream().skip(1).map(Word::text).collect(Collectors.joining(" "));
+    String text = condition(line);
     try {
-      return line.is(".else") || new Expression(text).value() ? Branch.TAKEN : Branch.NOT_YET_TAKEN;
+      return line.is(".else") || new Expression(text).value() != inverted.contains(line.position())
+          ? Branch.TAKEN
+          : Branch.NOT_YET_TAKEN;
     } catch (IllegalArgumentException invalid) {
       problems.add(
           line.position(),

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,6 +41,10 @@ public final class HaproxyFile {
 
   /** HAProxy ignores letters after a unit, as in {@code 30min}. */
   private static final Pattern TIME = Pattern.compile("(\\d{1,12})(?:(us|ms|s|m|h|d)[a-z]*)?");
+
+  private static final Pattern DEFINED = Pattern.compile("defined\\(([^()]*)\\)");
+  private static final Pattern OF_BUILD =
+      Pattern.compile("(version_\\w+|feature|enabled|ssllib_\\w+)\\(");
 
   /** A word of a line, without quotes and escapes. */
   public record Word(Position position, String text) {
@@ -186,13 +191,39 @@ public final class HaproxyFile {
     }
   }
 
+  /**
+   * What a file would need to know about the process that reads it.
+   *
+   * @param position of the word with the variable, or of the line with the condition
+   * @param variable empty for a condition on the version or the build of HAProxy
+   */
+  record Unknown(Position position, Optional<String> variable, boolean isCondition) {}
+
+  /** The sections of a file, with unknown variables taken as unset. */
+  record Reading(List<Section> sections, List<Unknown> unknowns) {}
+
   private final Map<String, String> variables;
+  private final Set<Position> inverted;
   private final Problems problems;
   private final List<Section> sections = new ArrayList<>();
+  private final List<Unknown> unknowns = new ArrayList<>();
+  private Predicate<String> isCleared = name -> name.startsWith(".");
 
-  private HaproxyFile(Map<String, String> variables, Problems problems) {
+  private HaproxyFile(Map<String, String> variables, Set<Position> inverted, Problems problems) {
     this.variables = new HashMap<>(variables);
+    this.inverted = inverted;
     this.problems = problems;
+  }
+
+  /**
+   * Reads a file for a process whose environment is unknown.
+   *
+   * @param inverted the lines whose conditions are to have the opposite value
+   */
+  static Reading reading(String file, String text, Set<Position> inverted, Problems problems) {
+    var reader = new HaproxyFile(Map.of(), inverted, problems);
+    reader.add(file, text);
+    return new Reading(List.copyOf(reader.sections), List.copyOf(reader.unknowns));
   }
 
   /**
@@ -201,7 +232,7 @@ public final class HaproxyFile {
    * @param file the name of the file in problems
    */
   public static List<Section> read(String file, String text, Problems problems) {
-    return read(List.of(file), _ -> Optional.of(text), Map.of(), problems);
+    return reading(file, text, Set.of(), problems).sections();
   }
 
   /**
@@ -216,7 +247,7 @@ public final class HaproxyFile {
       Function<String, Optional<String>> texts,
       Map<String, String> variables,
       Problems problems) {
-    var reader = new HaproxyFile(variables, problems);
+    var reader = new HaproxyFile(variables, Set.of(), problems);
     for (String file : files) {
       texts
           .apply(file)
@@ -232,19 +263,43 @@ public final class HaproxyFile {
   }
 
   private void add(String file, String text) {
-    var conditions = new HaproxyConditions(variables, problems);
+    var conditions = new HaproxyConditions(variables, inverted, problems);
     int number = 0;
     for (String written : text.lines().toList()) {
       var start = new Position(file, ++number, 1);
-      List<Word> words = HaproxyWords.split(start, written, name -> value(name, start), problems);
-      if (!words.isEmpty() && !words.getFirst().text().isEmpty()) {
-        var line = new Line(words);
-        if (conditions.admit(line)) {
+      List<Word> unset = new ArrayList<>();
+      var line =
+          new Line(
+              HaproxyWords.split(start, written, name -> value(name, start), unset::add, problems));
+      if (line.words().isEmpty()) {
+        continue;
+      }
+      noteUnknownCondition(line, unset);
+      if (conditions.admit(line)) {
+        unset.stream()
+            .filter(name -> !isCleared.test(name.text()))
+            .forEach(name ->
+                unknowns.add(new Unknown(name.position(), Optional.of(name.text()), false)));
+        if (!line.text(0).isEmpty()) {
           add(line);
         }
       }
     }
     conditions.end();
+  }
+
+  private void noteUnknownCondition(Line line, List<Word> unset) {
+    String condition = HaproxyConditions.condition(line);
+    Optional<String> variable =
+        Stream.concat(
+                unset.stream().map(Word::text),
+                DEFINED.matcher(condition).results().map(found -> found.group(1)))
+            .filter(name -> !variables.containsKey(name) && !isCleared.test(name))
+            .findFirst();
+    boolean isCondition = line.is(".if") || line.is(".elif");
+    if (isCondition && (variable.isPresent() || OF_BUILD.matcher(condition).find())) {
+      unknowns.add(new Unknown(line.position(), variable, true));
+    }
   }
 
   private Optional<String> value(String variable, Position line) {
@@ -292,8 +347,14 @@ public final class HaproxyFile {
     switch (line.text(0)) {
       case "setenv" -> variables.put(line.text(1), line.text(2));
       case "presetenv" -> variables.putIfAbsent(line.text(1), line.text(2));
-      case "unsetenv" -> names.forEach(variables::remove);
-      case "resetenv" -> variables.keySet().retainAll(names);
+      case "unsetenv" -> {
+        names.forEach(variables::remove);
+        isCleared = isCleared.or(names::contains);
+      }
+      case "resetenv" -> {
+        variables.keySet().retainAll(names);
+        isCleared = isCleared.or(name -> !names.contains(name));
+      }
       default -> {}
     }
   }

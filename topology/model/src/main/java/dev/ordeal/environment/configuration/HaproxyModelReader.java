@@ -7,6 +7,7 @@ import dev.ordeal.environment.configuration.HaproxyRoute.Side;
 import dev.ordeal.environment.configuration.ProxyModel.Check;
 import dev.ordeal.environment.configuration.ProxyModel.Effect;
 import dev.ordeal.environment.configuration.ProxyModel.Listener;
+import dev.ordeal.environment.configuration.ProxyModel.Miswiring;
 import dev.ordeal.environment.configuration.ProxyModel.Request;
 import dev.ordeal.environment.configuration.ProxyModel.Server;
 import dev.ordeal.environment.configuration.ProxyModel.Timing;
@@ -31,9 +32,12 @@ final class HaproxyModelReader {
 
   private final HaproxyRoute route;
   private final Set<String> overridden;
+  private final List<RouteMistake> mistakes;
   private final Problems problems;
 
-  private HaproxyModelReader(HaproxyRoute route, Set<String> overridden, Problems problems) {
+  private HaproxyModelReader(
+      HaproxyRoute route, Set<String> overridden, List<RouteMistake> mistakes, Problems problems) {
+    this.mistakes = mistakes;
     this.route = route;
     this.overridden = overridden;
     this.problems = problems;
@@ -44,8 +48,9 @@ final class HaproxyModelReader {
    *
    * @param overridden keys whose directives are not read, since they may be placeholders
    */
-  static ProxyModel read(HaproxyRoute route, Set<String> overridden, Problems problems) {
-    var reader = new HaproxyModelReader(route, overridden, problems);
+  static ProxyModel read(
+      HaproxyRoute route, Set<String> overridden, List<RouteMistake> mistakes, Problems problems) {
+    var reader = new HaproxyModelReader(route, overridden, mistakes, problems);
     Listener writes = reader.listener(route.writes(), Request.FOR_PRIMARY);
     return new ProxyModel(
         writes,
@@ -63,7 +68,7 @@ final class HaproxyModelReader {
 
   /** Scenarios need a port for reads. If the file has none, it gets one with the same times. */
   private static Listener addedReads(Listener writes) {
-    Timing timing = writes.servers().getFirst().timing();
+    Timing timing = writes.slowest();
     return new Listener(
         "roundrobin",
         false,
@@ -116,13 +121,42 @@ final class HaproxyModelReader {
   }
 
   private Server server(Section section, HaproxyCheck check, HaproxyServer server, Timing timing) {
+    int node = route.nodes().indexOf(section, server).orElseThrow();
+    Check kind = check(section, check, server);
+    var right = new Miswiring(node, true, false);
+    Miswiring wiring = right;
+    for (RouteMistake mistake : mistakes) {
+      if (!mistake.server().isSameAs(server)) {
+        continue;
+      }
+      switch (mistake) {
+        case RouteMistake.CheckPort _, RouteMistake.CheckTls _ -> kind = Check.MISDIRECTED;
+        case RouteMistake.ServerPort _ ->
+            wiring = new Miswiring(wiring.target(), wiring.checksTarget(), true);
+        case RouteMistake.SharedAddress shared ->
+            wiring =
+                new Miswiring(
+                    nodeOf(section, shared.first()),
+                    shared.sharesCheck() || overridden.contains("check"),
+                    wiring.closedPort());
+      }
+    }
     return new Server(
-        route.nodes().indexOf(section, server).orElseThrow(),
-        check(section, check, server),
+        node,
+        kind,
         server.has("backup"),
         server.has("disabled")
             || server.option("weight").flatMap(Word::number).equals(Optional.of(0)),
-        timing);
+        timing,
+        wiring.equals(right) ? Optional.empty() : Optional.of(wiring));
+  }
+
+  private int nodeOf(Section section, HaproxyServer written) {
+    return HaproxyServer.of(section).stream()
+        .filter(written::isSameAs)
+        .findFirst()
+        .flatMap(server -> route.nodes().indexOf(section, server))
+        .orElseThrow();
   }
 
   private Check check(Section section, HaproxyCheck check, HaproxyServer server) {
@@ -184,9 +218,7 @@ final class HaproxyModelReader {
             problems.none(
                 word.position(),
                 "invalid HAProxy time `" + word.text() + "`",
-                word.text().isEmpty()
-                    ? "give the variable a default, as in \"${NAME-3s}\""
-                    : "use a value such as 3s or 500ms"));
+                "use a value such as 3s or 500ms"));
   }
 
   private Optional<Integer> count(Optional<Word> word, int least) {

@@ -1,6 +1,7 @@
 package dev.ordeal.environment.configuration;
 
 import dev.ordeal.environment.configuration.HaproxyFile.Section;
+import dev.ordeal.environment.configuration.HaproxyFile.Unknown;
 import dev.ordeal.environment.configuration.HaproxyRoute.Side;
 import dev.ordeal.environment.configuration.ProxyModel.Check;
 import dev.ordeal.environment.configuration.ProxyModel.Listener;
@@ -10,6 +11,7 @@ import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +19,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Imports a {@code haproxy.cfg}: finds the clients' route in it, and says what becomes of it. */
 final class HaproxyReader {
@@ -39,36 +43,61 @@ final class HaproxyReader {
    * can run in an environment.
    *
    * @param file the name of the file in problems
+   * @param nodeFiles those of Patroni, with which its ports are compared
    */
   static Optional<ImportedSettings> read(
-      String file, String text, String sha256, WrittenEnvironment environment, Problems problems) {
+      String file,
+      String text,
+      String sha256,
+      WrittenEnvironment environment,
+      List<PatroniFile> nodeFiles,
+      Problems problems) {
     int before = problems.size();
     var start = new Position(file, 1, 1);
-    List<Section> written = HaproxyFile.read(file, text, problems);
+    HaproxyFile.Reading reading = HaproxyFile.reading(file, text, Set.of(), problems);
+    List<Section> written = reading.sections();
+    if (problems.size() > before) {
+      return Optional.empty();
+    }
+    List<Unknown> unknowns =
+        new HaproxyUnknowns(
+                reading,
+                running(written, environment),
+                inverted ->
+                    running(
+                        HaproxyFile.reading(file, text, inverted, new Problems()).sections(),
+                        environment))
+            .decisive();
+    unknowns.forEach(unknown -> requireValue(unknown, problems));
     if (problems.size() > before || !isConfiguration(written, start, problems)) {
       return Optional.empty();
     }
-    Optional<Section> writes = HaproxyRoles.writes(written);
-    if (writes.isEmpty()) {
+    var isolation = new HaproxyIsolation(environment.tags());
+    Optional<HaproxyRoute> found = route(written, isolation, environment, nodeFiles);
+    if (found.isEmpty()) {
       return problems.none(
           HaproxyFile.withServers(written).findFirst().orElseThrow().position(),
           "no section has a health check that finds the primary",
           "add `option httpchk` with the path /primary, and `check port 8008` for each server");
     }
-    Optional<Section> reads = HaproxyRoles.reads(written, writes.get());
+    HaproxyRoute route = found.get();
     Set<String> overridden = environment.keysOf("proxy");
-    if (!overridden.contains("check")) {
-      requireRunnableCheck(writes.get(), problems);
-      reads.ifPresent(section -> requireRunnableCheck(section, problems));
+    Optional<Boolean> pooler = Optional.of(true).filter(_ -> environment.addsPooler());
+    List<RouteMistake> mistakes = new ArrayList<>();
+    for (Side side : route.sides()) {
+      Section backend =
+          written.stream()
+              .filter(section -> section.position().equals(side.backend().position()))
+              .findFirst()
+              .orElseThrow();
+      requireTcp(side, problems);
+      if (!overridden.contains("check")) {
+        requireRunnableCheck(backend, problems);
+      }
+      mistakes.addAll(
+          RouteMistakes.of(HaproxyOverrides.without(overridden, backend), nodeFiles, pooler));
     }
-    var isolation = new HaproxyIsolation(environment.tags());
-    var route =
-        HaproxyRoute.of(
-            written.stream().map(isolation::isolated).toList(),
-            isolation.isolated(writes.get()),
-            reads.map(isolation::isolated),
-            environment.nodes());
-    ProxyModel model = HaproxyModelReader.read(route, overridden, problems);
+    ProxyModel model = HaproxyModelReader.read(route, overridden, mistakes, problems);
     if (problems.size() > before) {
       return Optional.empty();
     }
@@ -77,8 +106,80 @@ final class HaproxyReader {
     reader.describe(model);
     reader.describeReplacements();
     reader.describeRemovals(isolation.removed());
+    reader.result.add(
+        "decided for Ordeal's HAProxy " + HaproxyConditions.VERSION,
+        unknowns.stream().map(each -> "the condition in line " + each.position().line()).toList());
     reader.describeWarnings(model);
+    mistakes.forEach(mistake -> reader.warn(words(mistake)));
     return Optional.of(reader.result);
+  }
+
+  private static Optional<HaproxyRoute> route(
+      List<Section> written,
+      HaproxyIsolation isolation,
+      WrittenEnvironment environment,
+      List<PatroniFile> nodeFiles) {
+    return HaproxyRoles.writes(written)
+        .map(writes ->
+            HaproxyRoute.of(
+                written.stream().map(isolation::isolated).toList(),
+                isolation.isolated(writes),
+                HaproxyRoles.reads(written, writes).map(isolation::isolated),
+                environment.nodes(),
+                nodeFiles));
+  }
+
+  /** The sections of the route, without what is removed or overridden. */
+  private static List<Section> running(List<Section> written, WrittenEnvironment environment) {
+    return route(written, new HaproxyIsolation(environment.tags()), environment, List.of()).stream()
+        .flatMap(route -> route.sections().stream())
+        .map(section -> HaproxyOverrides.without(environment.keysOf("proxy"), section))
+        .toList();
+  }
+
+  private static void requireValue(Unknown unknown, Problems problems) {
+    unknown
+        .variable()
+        .ifPresent(name ->
+            problems.add(
+                unknown.position(),
+                "the route depends on the environment variable %s, whose value is unknown"
+                    .formatted(name),
+                "begin the file with a `global` section that has `presetenv %1$s VALUE` or `unsetenv %1$s`"
+                    .formatted(name)));
+  }
+
+  private static void requireTcp(Side side, Problems problems) {
+    for (Section section :
+        Stream.concat(side.entry().stream(), Stream.of(side.backend())).distinct().toList()) {
+      section
+          .last("mode")
+          .filter(line -> line.is("mode", "http"))
+          .ifPresent(line ->
+              problems.add(
+                  line.position(),
+                  "`mode http` lets no PostgreSQL client through `%s`".formatted(section.name()),
+                  "set `mode tcp` in that section"));
+    }
+  }
+
+  private static String words(RouteMistake mistake) {
+    String what =
+        switch (mistake) {
+          case RouteMistake.CheckPort port ->
+              "checks on port %d instead of the REST API's %d"
+                  .formatted(port.wrong(), port.right());
+          case RouteMistake.ServerPort port ->
+              "port %d instead of PostgreSQL's %d".formatted(port.wrong(), port.right());
+          case RouteMistake.SharedAddress shared ->
+              "the address of `%s` for `%s`"
+                  .formatted(shared.first().name(), shared.server().name());
+          case RouteMistake.CheckTls tls ->
+              tls.apiHasTls()
+                  ? "checks without TLS of a REST API with TLS"
+                  : "checks with TLS of a REST API without TLS";
+        };
+    return "%s (line %d)".formatted(what, mistake.position().line());
   }
 
   private static boolean isConfiguration(List<Section> all, Position start, Problems problems) {
@@ -139,16 +240,32 @@ final class HaproxyReader {
       String count = Integer.toString(route.nodes().machines().size());
       result.take("nodes", backend.servers().getFirst().position(), count, "servers " + count);
     }
-    Timing timing = writes.servers().getFirst().timing();
-    describe("check-interval", "inter", Optional.of(timing.interval()));
-    describe("interval-while-changing", "fastinter", timing.whileChanging());
-    describe("interval-while-down", "downinter", timing.whileDown());
+    if (route.leadsToPooler()) {
+      result.take("pooler", backend.position(), "true", "a pooler on each node");
+    }
+    List<Timing> timings =
+        writes.servers().stream()
+            .filter(server ->
+                !server.disabled()
+                    || writes.servers().stream().allMatch(ProxyModel.Server::disabled))
+            .map(ProxyModel.Server::timing)
+            .toList();
+    describe("check-interval", "inter", timings, Timing::interval, Quantity::text);
+    if (timings.stream().anyMatch(timing -> timing.whileChanging().isPresent())) {
+      describe("interval-while-changing", "fastinter", timings, Timing::changing, Quantity::text);
+    }
+    if (timings.stream().anyMatch(timing -> timing.whileDown().isPresent())) {
+      describe("interval-while-down", "downinter", timings, Timing::down, Quantity::text);
+    }
     describe("check-timeout", "timeout check", writes.checkTimeout());
-    result.describe("proxy.fall", "fall " + timing.fall());
-    result.describe("proxy.rise", "rise " + timing.rise());
+    describe("fall", "fall", timings, Timing::fall, String::valueOf);
+    describe("rise", "rise", timings, Timing::rise, String::valueOf);
+    long closing = timings.stream().filter(Timing::shutdownSessions).count();
     result.describe(
         "proxy.shutdown-sessions",
-        (timing.shutdownSessions() ? "" : "no ") + "on-marked-down shutdown-sessions");
+        (closing == 0 ? "no " : "")
+            + "on-marked-down shutdown-sessions"
+            + (closing > 0 && closing < timings.size() ? " for some servers" : ""));
     describe("connect-timeout", "timeout connect", Optional.of(writes.connectTimeout()));
     result.describe("proxy.retries", "retries " + writes.retries());
     result.describe("proxy.redispatch", (writes.redispatch() ? "" : "no ") + "option redispatch");
@@ -164,6 +281,18 @@ final class HaproxyReader {
           .lag()
           .ifPresent(lag -> result.describe("proxy.maximum-lag", "lag " + lag));
     }
+  }
+
+  /** Names the value of the servers, or the range of their values. */
+  private <T extends Comparable<T>> void describe(
+      String key,
+      String option,
+      List<Timing> timings,
+      Function<Timing, T> value,
+      Function<T, String> text) {
+    List<T> values = timings.stream().map(value).distinct().sorted().toList();
+    String range = values.size() == 1 ? "" : " to " + text.apply(values.getLast());
+    result.describe("proxy." + key, option + " " + text.apply(values.getFirst()) + range);
   }
 
   private void describe(String key, String directive, Optional<Duration> time) {
@@ -219,11 +348,6 @@ final class HaproxyReader {
   }
 
   private void describeWarnings(ProxyModel model) {
-    if (route.leadsToPooler() && environment.root().at("pooler").isEmpty()) {
-      result.add(
-          "not tested",
-          List.of("the pooler to which it routes; `pooler: on` adds PgBouncer to each node"));
-    }
     result.add("not simulated", model.unsimulated().stream().map(Unsimulated::directive).toList());
     if (environment.keysOf("proxy").contains("check")) {
       return;

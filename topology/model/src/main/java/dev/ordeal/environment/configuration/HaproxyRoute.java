@@ -17,9 +17,14 @@ import java.util.stream.Stream;
  * @param sections the {@code global} sections, those of both sides, and all that these refer to or
  *     inherit from, in the order of the file
  * @param nodes the node that stands for each server
+ * @param leadsToPooler as {@link RouteMistakes#leadsToPooler} says for either side
  */
 public record HaproxyRoute(
-    List<Section> sections, Side writes, Optional<Side> reads, HaproxyNodes nodes) {
+    List<Section> sections,
+    Side writes,
+    Optional<Side> reads,
+    HaproxyNodes nodes,
+    boolean leadsToPooler) {
   /**
    * The route for writes or for reads.
    *
@@ -36,7 +41,11 @@ public record HaproxyRoute(
    * @param names the nodes' names, if the environment file gives any
    */
   static HaproxyRoute of(
-      List<Section> all, Section writes, Optional<Section> reads, List<String> names) {
+      List<Section> all,
+      Section writes,
+      Optional<Section> reads,
+      List<String> names,
+      List<PatroniFile> files) {
     Optional<Section> entry = entry(all, writes, Optional.empty());
     var forWrites = new Side(writes, entry);
     Optional<Side> forReads = reads.map(found -> new Side(found, entry(all, found, entry)));
@@ -52,7 +61,9 @@ public record HaproxyRoute(
         all.stream().filter(each -> each.kind().equals("global") || needed.contains(each)).toList(),
         forWrites,
         forReads,
-        HaproxyNodes.of(writes, reads, names));
+        HaproxyNodes.of(writes, reads, names),
+        Stream.concat(Stream.of(writes), reads.stream())
+            .anyMatch(section -> RouteMistakes.leadsToPooler(section, files)));
   }
 
   /** The section that leads to {@code backend} and to the fewest others. */
@@ -128,17 +139,5 @@ public record HaproxyRoute(
                     .map(line -> line.text(HaproxyServer.firstOption(line) - 1))
                     .anyMatch(address -> address.endsWith(":" + port.text())));
     return isOfServer ? ServicePorts.POSTGRESQL : ServicePorts.REST;
-  }
-
-  /** Whether a server has PgBouncer's usual port, or it or its section is named after PgBouncer. */
-  public boolean leadsToPooler() {
-    return sides().stream().map(Side::backend).anyMatch(HaproxyRoute::leadsToPooler);
-  }
-
-  public static boolean leadsToPooler(Section backend) {
-    return HaproxyServer.of(backend).stream()
-        .anyMatch(server ->
-            server.address().port().equals(Optional.of(6432))
-                || (backend.name() + server.name() + server.address().host()).contains("bouncer"));
   }
 }

@@ -68,6 +68,11 @@ public record HaproxyServer(String name, HaproxyAddress address, Line line, List
         .toList();
   }
 
+  /** Whether both come from the same line and slot, whatever options were removed from them. */
+  boolean isSameAs(HaproxyServer other) {
+    return name.equals(other.name) && line.position().equals(other.line.position());
+  }
+
   /** The value of an option; the last one counts. */
   public Optional<Word> option(String name) {
     int index = lastIndex(name);

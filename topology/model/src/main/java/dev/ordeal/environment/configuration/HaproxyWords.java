@@ -6,6 +6,7 @@ import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +26,7 @@ final class HaproxyWords {
   private final Position start;
   private final String line;
   private final Function<String, Optional<String>> variables;
+  private final Consumer<Word> unset;
   private final Problems problems;
   private final List<Word> words = new ArrayList<>();
   private final StringBuilder word = new StringBuilder();
@@ -35,7 +37,9 @@ final class HaproxyWords {
       Position start,
       String line,
       Function<String, Optional<String>> variables,
+      Consumer<Word> unset,
       Problems problems) {
+    this.unset = unset;
     this.start = start;
     this.line = line;
     this.variables = variables;
@@ -47,13 +51,16 @@ final class HaproxyWords {
    *
    * @param start the position of the line
    * @param variables the value of an environment variable, if it is set
+   * @param unset receives the name of each variable without value or default, at the start of its
+   *     word
    */
   static List<Word> split(
       Position start,
       String line,
       Function<String, Optional<String>> variables,
+      Consumer<Word> unset,
       Problems problems) {
-    return new HaproxyWords(start, line, variables, problems).split();
+    return new HaproxyWords(start, line, variables, unset, problems).split();
   }
 
   /** {@code text} written so that HAProxy reads it as one word and expands nothing in it. */
@@ -131,8 +138,12 @@ final class HaproxyWords {
     }
     next = variable.end();
     String name = variable.group(variable.group("bare") == null ? "name" : "bare");
-    String value =
-        variables.apply(name).or(() -> Optional.ofNullable(variable.group("usual"))).orElse("");
+    Optional<String> known =
+        variables.apply(name).or(() -> Optional.ofNullable(variable.group("usual")));
+    if (known.isEmpty()) {
+      unset.accept(new Word(at(wordStart), name));
+    }
+    String value = known.orElse("");
     if (variable.group("split") == null) {
       word.append(value);
       return;

@@ -2,11 +2,14 @@ package dev.ordeal.environment.configuration;
 
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.yaml.JsonWriter;
+import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
+import dev.ordeal.yaml.Shape;
+import dev.ordeal.yaml.Shapes;
 import dev.ordeal.yaml.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Puts the settings of the configuration files that an environment file names in their place. The
@@ -24,6 +28,13 @@ import java.util.stream.Collectors;
 public final class ImportedFiles {
   /** The key beside the settings of the agent and the proxy. */
   public static final String KEY = "configuration-file";
+
+  /** The key of the proxy for the files of Patroni with whose ports its own file is compared. */
+  public static final String NODE_FILES = "node-files";
+
+  /** The value of {@link #NODE_FILES}. */
+  public static final Shape<List<Located<String>>> PATHS =
+      Shapes.oneOrMore("files", Scalars.TEXT.located());
 
   private static final String AGENT = "agent";
   private static final String PROXY = "proxy";
@@ -56,7 +67,17 @@ public final class ImportedFiles {
         path(written, PROXY).isPresent()
             ? Optional.empty()
             : written.at(PROXY + "." + KEPT).flatMap(kept -> ImportedProxy.read(kept, problems));
-    LocatedNode.Mapping merged = Mappings.without(written, PROXY, KEPT::equals);
+    LocatedNode.Mapping merged =
+        Mappings.without(written, PROXY, List.of(KEPT, NODE_FILES)::contains);
+    if (path(written, PROXY).isEmpty()) {
+      written
+          .at(PROXY + "." + NODE_FILES)
+          .ifPresent(files ->
+              problems.add(
+                  files.position(),
+                  "`" + NODE_FILES + "` needs your own haproxy.cfg",
+                  "add `" + KEY + "` beside it, or remove it"));
+    }
     for (String group : GROUPS) {
       Optional<LocatedNode> path = path(written, group);
       if (path.isPresent()) {
@@ -148,7 +169,39 @@ public final class ImportedFiles {
                     group.equals(AGENT)
                         ? PatroniImport.read(file.toString(), text, written, problems)
                         : HaproxyReader.read(
-                            file.toString(), text, sha256(file), written, problems)));
+                            file.toString(),
+                            text,
+                            sha256(file),
+                            written,
+                            nodeFiles(environment, problems),
+                            problems)));
+  }
+
+  /** The agent's file and those of {@link #NODE_FILES}; the import reports on the former. */
+  private static List<PatroniFile> nodeFiles(LocatedNode.Mapping environment, Problems problems) {
+    return Stream.concat(
+            patroniFiles(path(environment, AGENT), new Problems()),
+            patroniFiles(environment.at(PROXY + "." + NODE_FILES), problems))
+        .toList();
+  }
+
+  private static Stream<PatroniFile> patroniFiles(Optional<LocatedNode> paths, Problems problems) {
+    return paths.flatMap(node -> PATHS.read(node, problems)).orElse(List.of()).stream()
+        .flatMap(name -> patroniFile(name, problems).stream());
+  }
+
+  private static Optional<PatroniFile> patroniFile(Located<String> name, Problems problems) {
+    return existing(name.value(), name.position(), problems)
+        .flatMap(file ->
+            TextFile.read(file, problems)
+                .flatMap(text -> PatroniYaml.read(file.toString(), text, problems)))
+        .flatMap(root ->
+            PatroniFile.of(root)
+                .or(() ->
+                    problems.none(
+                        root.position(),
+                        "this is not a Patroni configuration",
+                        "specify the patroni.yml of a node")));
   }
 
   private static Optional<Path> existing(String name, Position position, Problems problems) {

@@ -69,15 +69,7 @@ public record ImportedProxy(
     return model
         .allServers()
         .map(ProxyModel.Server::timing)
-        .flatMap(timing -> {
-          Duration changing = timing.whileChanging().orElse(timing.interval());
-          return Stream.of(
-              timing.interval().plus(changing.multipliedBy(timing.fall() - 1L)),
-              timing
-                  .whileDown()
-                  .orElse(timing.interval())
-                  .plus(changing.multipliedBy(timing.rise() - 1L)));
-        })
+        .flatMap(timing -> Stream.of(timing.timeToRefuse(), timing.timeToRise()))
         .max(Duration::compareTo)
         .orElseThrow();
   }

@@ -3,6 +3,8 @@ package dev.ordeal.environment.configuration;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -40,6 +42,17 @@ public record ProxyModel(Listener writes, Listener reads, List<Unsimulated> unsi
     public Listener {
       servers = List.copyOf(servers);
       require(!servers.isEmpty() && connectTimeout.isPositive() && idleTimeout.isPositive());
+    }
+
+    /** The slowest timing of the servers that are checked, or else of all. */
+    public Timing slowest() {
+      List<Timing> checked =
+          servers.stream()
+              .filter(server -> server.check() != Check.NONE && !server.disabled())
+              .map(Server::timing)
+              .toList();
+      return Timing.slowest(
+          checked.isEmpty() ? servers.stream().map(Server::timing).toList() : checked);
     }
   }
 
@@ -85,10 +98,55 @@ public record ProxyModel(Listener writes, Listener reads, List<Unsimulated> unsi
    * A server of a listener.
    *
    * @param node the index of its node in the environment
+   * @param miswiring present if it does not simply lead to that node
    */
-  public record Server(int node, Check check, boolean backup, boolean disabled, Timing timing) {
+  public record Server(
+      int node,
+      Check check,
+      boolean backup,
+      boolean disabled,
+      Timing timing,
+      Optional<Miswiring> miswiring) {
     public Server {
       require(node >= 0);
+    }
+
+    /** One that leads to its node. */
+    public Server(int node, Check check, boolean backup, boolean disabled, Timing timing) {
+      this(node, check, backup, disabled, timing, Optional.empty());
+    }
+
+    /** One like it, at the address of another node. */
+    public Server on(int other) {
+      var closed = Optional.of(new Miswiring(other, true, true)).filter(_ -> hasClosedPort());
+      return new Server(other, check, backup, disabled, timing, closed);
+    }
+
+    /** The index of the node that gets its sessions. */
+    public int target() {
+      return miswiring.map(Miswiring::target).orElse(node);
+    }
+
+    /** The index of the node that gets its checks. */
+    public int checked() {
+      return miswiring.filter(Miswiring::checksTarget).isPresent() ? target() : node;
+    }
+
+    /** Whether nothing listens on its port. */
+    public boolean hasClosedPort() {
+      return miswiring.filter(Miswiring::closedPort).isPresent();
+    }
+  }
+
+  /**
+   * What a wrong address or port makes of a server.
+   *
+   * @param target the index of the node that gets its sessions
+   * @param checksTarget whether that node gets its checks too
+   */
+  public record Miswiring(int target, boolean checksTarget, boolean closedPort) {
+    public Miswiring {
+      require(target >= 0);
     }
   }
 
@@ -103,7 +161,9 @@ public record ProxyModel(Listener writes, Listener reads, List<Unsimulated> unsi
     /** Sends the listener's request to the agent. */
     AGENT,
     /** Sends the request to PostgreSQL, which never answers it. */
-    FAILING
+    FAILING,
+    /** Sends the request to a port, or by a protocol, that the agent does not serve. */
+    MISDIRECTED
   }
 
   /**
@@ -121,6 +181,47 @@ public record ProxyModel(Listener writes, Listener reads, List<Unsimulated> unsi
       boolean shutdownSessions) {
     public Timing {
       require(interval.isPositive() && fall > 0 && rise > 0);
+    }
+
+    /** A timing by which no server of {@code all} is marked up, or marked down, any later. */
+    public static Timing slowest(List<Timing> all) {
+      if (all.stream().distinct().count() == 1) {
+        return all.getFirst();
+      }
+      Timing up = Collections.max(all, Comparator.comparing(Timing::timeToRise));
+      Timing down = Collections.max(all, Comparator.comparing(Timing::timeToFall));
+      return new Timing(
+          down.interval,
+          Optional.of(Collections.max(List.of(up.changing(), down.changing()))),
+          Optional.of(up.down()),
+          down.fall,
+          up.rise,
+          all.stream().allMatch(Timing::shutdownSessions));
+    }
+
+    /** {@code fastinter} in effect. */
+    public Duration changing() {
+      return whileChanging.orElse(interval);
+    }
+
+    /** {@code downinter} in effect. */
+    public Duration down() {
+      return whileDown.orElse(interval);
+    }
+
+    /** The longest time to mark a server up, if its checks are answered at once. */
+    Duration timeToRise() {
+      return down().plus(changing().multipliedBy(rise - 1L));
+    }
+
+    /** The longest time to mark a server down, if each check takes an interval to time out. */
+    private Duration timeToFall() {
+      return timeToRefuse().plus(interval.multipliedBy(fall));
+    }
+
+    /** The same if its checks fail at once. */
+    Duration timeToRefuse() {
+      return interval.plus(changing().multipliedBy(fall - 1L));
     }
   }
 
@@ -150,10 +251,11 @@ public record ProxyModel(Listener writes, Listener reads, List<Unsimulated> unsi
     Server last = servers.getLast();
     IntStream.range(0, nodes)
         .filter(node -> allServers().noneMatch(server -> server.node() == node))
-        .mapToObj(
-            node -> new Server(node, last.check(), last.backup(), last.disabled(), last.timing()))
+        .mapToObj(last::on)
         .forEach(servers::add);
-    return servers.stream().filter(server -> server.node() < nodes).toList();
+    return servers.stream()
+        .filter(server -> Math.max(server.node(), server.target()) < nodes)
+        .toList();
   }
 
   Stream<Server> allServers() {

@@ -1,6 +1,8 @@
 package dev.ordeal.environment.configuration;
 
 import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.Scalars;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +35,13 @@ record WrittenEnvironment(LocatedNode.Mapping root) {
                 .flatMap(path -> root.at(path).stream())
                 .anyMatch(value -> PatroniYaml.joined(value).contains("etcd"));
     return text("store.kind").or(() -> Optional.of("etcd").filter(_ -> configuresEtcd));
+  }
+
+  /** Whether it has {@code pooler}, and does not switch it off. */
+  boolean addsPooler() {
+    return root.at("pooler")
+        .filter(value -> Scalars.SWITCH.read(value, new Problems()).orElse(true))
+        .isPresent();
   }
 
   /** The keys of the mapping under {@code path}. */

@@ -179,7 +179,12 @@ final class EnvironmentForm {
                       NODES,
                       REPLICATION,
                       STORE,
-                      proxy(configurationFile("haproxy.cfg")),
+                      proxy(
+                          configurationFile("haproxy.cfg"),
+                          Field.optional(
+                              ImportedFiles.NODE_FILES,
+                              ImportedFiles.PATHS,
+                              "The patroni.yml of further nodes, with whose ports your haproxy.cfg is compared.")),
                       RouteForm.ROUTE,
                       agent(
                           ANY_KIND,

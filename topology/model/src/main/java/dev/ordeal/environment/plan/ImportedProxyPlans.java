@@ -11,6 +11,7 @@ import dev.ordeal.environment.configuration.ProxyModel.Unsimulated;
 import dev.ordeal.environment.configuration.UnsimulatedDirectives;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Values;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -53,14 +54,15 @@ final class ImportedProxyPlans {
     return plan(changed.name(), new ImportedProxy(file.sha256(), model, keys, file.route()));
   }
 
-  /** The values are those that HAProxy uses for the first server for writes. */
+  /** The values are those that HAProxy uses for the slowest servers for writes. */
   private static ProxyPlan plan(NodeName name, ImportedProxy file) {
     Listener writes = file.model().writes();
     Listener reads = file.model().reads();
-    Timing timing = writes.servers().getFirst().timing();
+    Timing timing = writes.slowest();
     boolean asksAgents =
         writes.servers().stream()
-            .anyMatch(server -> server.check() == Check.AGENT || server.check() == Check.FAILING);
+            .map(Server::check)
+            .anyMatch(EnumSet.of(Check.AGENT, Check.FAILING, Check.MISDIRECTED)::contains);
     return new ProxyPlan(
         name,
         switch (reads.balance()) {
@@ -75,8 +77,8 @@ final class ImportedProxyPlans {
         timing.shutdownSessions(),
         reads.request().lagBytes(),
         new ProxyPlan.CheckTimes(
-            Optional.of(timing.whileChanging().orElse(timing.interval())),
-            Optional.of(timing.whileDown().orElse(timing.interval())),
+            Optional.of(timing.changing()),
+            Optional.of(timing.down()),
             Optional.of(writes.checkTimeout().orElse(timing.interval()))),
         new ProxyPlan.Connections(
             writes.connectTimeout(), writes.retries(), writes.redispatch(), writes.idleTimeout()),
@@ -143,6 +145,7 @@ final class ImportedProxyPlans {
             pick("interval-while-down", given.checkTimes().whileDown(), timing.whileDown()),
             pick("fall", given.fall(), timing.fall()),
             pick("rise", given.rise(), timing.rise()),
-            pick("shutdown-sessions", given.shutdownSessions(), timing.shutdownSessions())));
+            pick("shutdown-sessions", given.shutdownSessions(), timing.shutdownSessions())),
+        file.miswiring());
   }
 }

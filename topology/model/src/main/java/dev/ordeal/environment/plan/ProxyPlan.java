@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param checkTimes further intervals and the timeout of checks
  * @param connections how connections to servers are made and ended
  * @param imported the user's {@code haproxy.cfg}, if the proxy runs one; the other values then
- *     describe its first server for writes
+ *     describe its slowest servers for writes
  * @param options its process, limits and filters, unless it runs a user's file
  */
 public record ProxyPlan(

@@ -84,6 +84,12 @@ public record Baseline(
     }
   }
 
+  /** Whether none of the clients' writes reached the primary. */
+  public boolean passesNoWrite() {
+    return routing.stream()
+        .anyMatch(each -> each.via().equals(Link.CLIENTS) && each.isForWrites() && !each.primary());
+  }
+
   /**
    * How the routing that the statistics of {@code proxies} show differs from this baseline.
    * Statistics that could not be read show no difference.

@@ -11,7 +11,9 @@ import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
 import dev.ordeal.world.Mailbox;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -179,7 +181,23 @@ public interface Probes {
     }
   }
 
-  record ProxyLine(String backend, NodeName node, boolean up, int sessions, long totalSessions) {}
+  record ProxyLine(String backend, NodeName node, boolean up, int sessions, long totalSessions) {
+    /** One line for each node of a backend, although several servers may lead to it. */
+    public static List<ProxyLine> merged(List<ProxyLine> lines) {
+      Map<NodeName, ProxyLine> ofNodes = new LinkedHashMap<>();
+      lines.forEach(line -> ofNodes.merge(line.node, line, ProxyLine::plus));
+      return List.copyOf(ofNodes.values());
+    }
+
+    private ProxyLine plus(ProxyLine other) {
+      return new ProxyLine(
+          backend,
+          node,
+          up || other.up,
+          sessions + other.sessions,
+          totalSessions + other.totalSessions);
+    }
+  }
 
   /**
    * @param creatorUnknown whether the key was overwritten before the watch saw it, so that another

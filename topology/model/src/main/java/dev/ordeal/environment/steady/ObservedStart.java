@@ -52,6 +52,9 @@ public final class ObservedStart {
   /** A connection pooler may start long after the servers. */
   private static final Duration ROUTE_START = Duration.ofSeconds(60);
 
+  /** For a route of which Ordeal has started every part before the servers. */
+  private static final Duration OWN_ROUTE_START = Duration.ofSeconds(15);
+
   /** Patroni names a synchronous standby in the store 2 s after the server has begun to use it. */
   private static final Duration SYNCHRONOUS_KEY_DELAY = Duration.ofSeconds(3);
 
@@ -338,7 +341,8 @@ public final class ObservedStart {
     if (written || isMisrouted || sample.failure().isEmpty()) {
       return true;
     }
-    if (unchanged.compareTo(ROUTE_START) < 0) {
+    boolean isOwn = plan.offers(Capability.MANAGED_SETTINGS) && plan.pooler().isEmpty();
+    if (unchanged.compareTo(isOwn ? OWN_ROUTE_START : ROUTE_START) < 0) {
       return false;
     }
     SessionFailure failure = sample.failure().get();

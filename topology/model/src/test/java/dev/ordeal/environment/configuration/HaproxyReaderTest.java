@@ -174,7 +174,6 @@ class HaproxyReaderTest {
           """
           inter 3w    | haproxy.cfg:3:24: invalid HAProxy time `3w`; use a value such as 3s or 500ms
           inter ${I}  | haproxy.cfg:3:24: invalid HAProxy time `${I}`; use a value such as 3s or 500ms
-          inter "$I"  | haproxy.cfg:3:24: invalid HAProxy time ``; give the variable a default, as in "${NAME-3s}"
           inter 0     | haproxy.cfg:3:24: a duration must be greater than zero; use a value such as 5s or 250ms
           fall 0      | haproxy.cfg:3:23: expected a whole number, not `0`; valid values are from 1 to 2147483647
           fall "3     | haproxy.cfg:3:23: unterminated quoted string; add the closing quote

@@ -25,6 +25,8 @@ import java.util.function.BooleanSupplier;
  * as up from the start of the proxy until its first check fails (HAProxy's manual, "health-check").
  */
 final class BackendServer {
+  private static final int CLOSED_PORT = 1;
+
   private final SimulatedProxy proxy;
   private final String backend;
   private final NodeName node;
@@ -44,26 +46,33 @@ final class BackendServer {
   BackendServer(
       SimulatedProxy proxy,
       String backend,
-      NodeName node,
+      List<NodeName> nodes,
       ProxyModel.Listener listener,
       ProxyModel.Server server) {
     this.proxy = proxy;
     this.backend = backend;
-    this.node = node;
+    this.node = nodes.get(server.target());
     this.listener = listener;
     this.server = server;
     this.timing = server.timing();
-    boolean reachesAgent = server.check() == Check.AGENT || server.check() == Check.AGENT_PORT;
     this.checkLink =
         new Link(
             proxy.name().value(),
-            node.value(),
-            reachesAgent ? ServicePorts.REST : ServicePorts.POSTGRESQL);
+            nodes.get(server.checked()).value(),
+            switch (server.check()) {
+              case AGENT, AGENT_PORT -> ServicePorts.REST;
+              case MISDIRECTED -> CLOSED_PORT;
+              case NONE, SERVER_PORT, FAILING -> port(server);
+            });
     this.checkRequest = RestRequest.local("OPTIONS", listener.request().path(), Optional.empty());
     this.patientCheckRequest = checkRequest.patient(proxy.plan().agentWaitTime());
     this.up = !server.disabled();
     // The first failed check marks the server down.
     this.failed = timing.fall() - 1;
+  }
+
+  private static int port(ProxyModel.Server server) {
+    return server.hasClosedPort() ? CLOSED_PORT : ServicePorts.POSTGRESQL;
   }
 
   NodeName node() {
@@ -186,14 +195,14 @@ final class BackendServer {
       return plan.pauseBetweenWaitingChecks();
     }
     if (up ? failed > 0 : passed > 0) {
-      return timing.whileChanging().orElse(timing.interval());
+      return timing.changing();
     }
-    return up ? timing.interval() : timing.whileDown().orElse(timing.interval());
+    return up ? timing.interval() : timing.down();
   }
 
   /** Connects a session to the PostgreSQL port of the server. */
   ConnectionAttempt connect(java.util.function.Consumer<Connection> onOpen, Runnable onRefused) {
-    Link link = new Link(proxy.name().value(), node.value(), ServicePorts.POSTGRESQL);
+    Link link = new Link(proxy.name().value(), node.value(), port(server));
     return proxy.network().connect(proxy.process(), link, onOpen, onRefused);
   }
 }

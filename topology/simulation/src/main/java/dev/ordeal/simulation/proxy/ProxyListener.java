@@ -32,7 +32,7 @@ final class ProxyListener implements Host.Listener {
 
   List<ProxyLine> lines() {
     boolean backupsServe = servers.stream().noneMatch(each -> each.isUp() && !each.isBackup());
-    return servers.stream().map(server -> server.line(backupsServe)).toList();
+    return ProxyLine.merged(servers.stream().map(server -> server.line(backupsServe)).toList());
   }
 
   /** Ends the sessions that have been idle for too long, now and whenever the next one may be. */

@@ -80,8 +80,7 @@ public final class SimulatedProxy {
         this,
         listener,
         model.servers(listener, nodes.size()).stream()
-            .map(
-                server -> new BackendServer(this, name, nodes.get(server.node()), listener, server))
+            .map(server -> new BackendServer(this, name, nodes, listener, server))
             .toList());
   }
 
