@@ -213,14 +213,13 @@ class NeedsTest {
   }
 
   @Test
-  void a_pooler_behind_an_imported_proxy_is_named_and_can_be_added() throws IOException {
+  void a_pooler_behind_an_imported_proxy_is_added_or_else_named() throws IOException {
     write("haproxy.cfg", HAPROXY.replace("5432", "6432"));
 
-    String without = scenario(IMPORTING, "wait: 1s", NO_LOSS);
-    assertThat(Called.with("validate", without).output()).contains("`pooler: on`");
+    String without = scenario(IMPORTING + ", pooler: off", "wait: 1s", NO_LOSS);
     assertThat(RunCaveats.planned(read(without), false))
         .contains(new Event.Note(0, new NotedFact.NotTested("the pooler behind haproxy.cfg")));
-    Scenario pooled = read(scenario(IMPORTING + ", pooler: on", "wait: 1s", NO_LOSS));
+    Scenario pooled = read(scenario(IMPORTING, "wait: 1s", NO_LOSS));
     assertThat(RunCaveats.planned(pooled, false)).isEmpty();
     assertThat(
             ImportedHaproxyConfiguration.of(

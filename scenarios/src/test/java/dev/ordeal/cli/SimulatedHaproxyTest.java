@@ -75,7 +75,7 @@ class SimulatedHaproxyTest {
       delimiter = '|',
       textBlock =
           """
-          mode tcp                         | check           | writes-out
+          mode tcp                         | check           | story
           mode tcp                         | no-check        | writes-misrouted
           http-check expect status 200,503 | check port 8008 | writes-misrouted
           """)

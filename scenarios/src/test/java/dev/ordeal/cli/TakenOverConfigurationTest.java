@@ -28,6 +28,7 @@ class TakenOverConfigurationTest {
         """
         agent: { kind: reference, configuration-file: etc/patroni.yml }
         proxy: { configuration-file: etc/haproxy.cfg }
+        pooler: off
         """);
     Files.writeString(
         folder.resolve("scenario.yaml"),
@@ -56,7 +57,7 @@ class TakenOverConfigurationTest {
     assertThat(called.output())
         .contains("note: " + folder.resolve("etc/patroni.yml") + ": imported: ttl 30, ")
         .contains("note: " + folder.resolve("etc/haproxy.cfg") + ": removed: ");
-    assertThat(called.output().lines()).hasSize(9);
+    assertThat(called.output().lines()).hasSize(8);
   }
 
   @Test

@@ -192,6 +192,13 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
               ((ObjectNode) parent)
                   .put("file", file.resolveSibling(parent.path("file").asString()).toString()));
     }
+    JsonNode nodeFiles = keys.path("proxy").path(ImportedFiles.NODE_FILES);
+    if (!nodeFiles.isMissingNode()) {
+      ArrayNode files = keys.withObjectProperty("proxy").putArray(ImportedFiles.NODE_FILES);
+      for (JsonNode name : nodeFiles.isArray() ? nodeFiles : List.of(nodeFiles)) {
+        files.add(file.resolveSibling(name.asString()).toString());
+      }
+    }
     if (subject.plan().kind() instanceof ComposePlan compose
         && !compose.variableFiles().isEmpty()) {
       ArrayNode files = keys.withObjectProperty("compose").putArray("variables");

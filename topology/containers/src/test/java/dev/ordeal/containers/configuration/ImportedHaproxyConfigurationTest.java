@@ -185,7 +185,7 @@ class ImportedHaproxyConfigurationTest {
           default-server inter ${I} on-marked-down shutdown-sessions
         """
             + WRITES
-            + "listen ro\n  option httpchk GET /replica?lag=1MB\n  server b west:6432 check\n";
+            + "listen ro\n  option httpchk GET /replica?lag=1MB\n  server b west:5433 check\n";
     String environment =
         """
         nodes: 3
