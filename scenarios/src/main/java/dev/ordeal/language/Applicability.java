@@ -82,6 +82,9 @@ public record Applicability(
               "use the agent `reference:%s/%s/%s`, which has the same times, or "
                   .formatted(times.get("ttl"), times.get("loop_wait"), times.get("retry_timeout"));
           refusal = new Problem(place, refusal.message(), hint + refusal.hint());
+        } else if (part == Capability.POOLER) {
+          String hint = "leave it out with `pooler: off`, or ";
+          refusal = new Problem(place, refusal.message(), hint + refusal.hint());
         }
         return new Applicability(Decision.REFUSE, List.of(refusal), Map.of(), gaps);
       }
