@@ -8,6 +8,7 @@ store:
   kind: etcd # zookeeper, consul
   image: example/etcd:3.6
   members: [etcd-a, etcd-b, etcd-c]
+  timers: short # default
   heartbeat: 50ms
   election-timeout: 500ms
   pre-vote: on # off, true, false
@@ -41,3 +42,4 @@ agent:
 postgresql: { parameters: { work_mem: 8MB } }
 disk: 512MB
 archive: on
+data-checksums: on

@@ -7,12 +7,13 @@ needs: quorum-mode # synchronous-mode, strict-mode, failsafe-mode, five-store-me
 environment:
   based-on: three-nodes-synchronous
   archive: on
+  data-checksums: on
   nodes: [node1, node2, node3, node4]
   replication:
     mode: quorum # asynchronous, synchronous, strict
     standbys: 1
     maximum-lag-on-failover: 1MB
-  store: { kind: etcd, members: 5, image: example/etcd, heartbeat: 50ms, election-timeout: 500ms, pre-vote: true } # zookeeper: tick-time, init-limit, sync-limit, min-session-timeout, max-session-timeout; consul: raft-multiplier, session-ttl-min, probe-interval, rpc-hold-timeout
+  store: { kind: etcd, members: 5, image: example/etcd, timers: short, heartbeat: 50ms, election-timeout: 500ms, pre-vote: true } # default; zookeeper: tick-time, init-limit, sync-limit, min-session-timeout, max-session-timeout; consul: raft-multiplier, session-ttl-min, probe-interval, rpc-hold-timeout
   proxy:
     name: proxy
     balance: least-connections # round-robin, source

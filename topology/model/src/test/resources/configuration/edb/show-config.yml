@@ -1,7 +1,7 @@
 failsafe_mode: true
 loop_wait: 5
 maximum_lag_on_failover: 33554432
-pause: true
+pause: false
 postgresql:
   parameters:
     max_connections: 300

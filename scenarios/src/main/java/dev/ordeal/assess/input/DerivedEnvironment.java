@@ -2,24 +2,23 @@ package dev.ordeal.assess.input;
 
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.ForeignParameters;
+import dev.ordeal.environment.configuration.HaproxyServer;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniKeys;
 import dev.ordeal.environment.configuration.PatroniStore;
+import dev.ordeal.environment.configuration.PatroniTimes;
 import dev.ordeal.environment.plan.StoreKind;
-import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.environment.plan.Versions;
 import dev.ordeal.world.AtomicFile;
 import dev.ordeal.yaml.JsonWriter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,13 +42,9 @@ final class DerivedEnvironment {
   DerivedEnvironment(List<UserFile> files, ClusterFacts facts, Path folder) throws IOException {
     this.facts = facts;
     nodes = UserFile.ofKind(files, Kind.PATRONI);
+    UserFile dynamic = NodeFiles.dynamicSource(files).orElseThrow();
     keys.putObject("agent")
-        .put(
-            ImportedFiles.KEY,
-            agentFile(UserFile.ofKind(files, Kind.DYNAMIC), folder)
-                .toAbsolutePath()
-                .normalize()
-                .toString());
+        .put(ImportedFiles.KEY, agentFile(dynamic, folder).toAbsolutePath().normalize().toString());
     UserFile.ofKind(files, Kind.HAPROXY).stream()
         .findFirst()
         .ifPresentOrElse(
@@ -59,59 +54,68 @@ final class DerivedEnvironment {
               assumptions.add(
                   keys.get("nodes")
                       + " nodes behind an HAProxy that checks every 200 ms, since no haproxy.cfg"
-                      + " was given");
+                      + " was given; add yours");
             });
     route();
     store();
     versions();
-    for (int i = 0; i < nodes.size(); i++) {
-      String all = nodes.get(i).patroni().map(PatroniFile::tags).map(JsonWriter::of).orElse("{}");
-      var tags = (ObjectNode) JsonMapper.shared().readTree(all);
-      if (!tags.retain(PatroniKeys.DECIDING_TAGS).isEmpty()) {
-        keys.withObject("/agent/tags").set("node" + (i + 1), tags);
-        assumptions.add("node%d has the tags of %s".formatted(i + 1, nodes.get(i).path()));
-      }
+    tags(files);
+    if (dynamic.patroni().flatMap(PatroniFile::times).isEmpty()) {
+      keys.withObjectProperty("agent")
+          .put("ttl", PatroniTimes.USUAL.ttl() + "s")
+          .put("loop-wait", PatroniTimes.USUAL.loopWait() + "s")
+          .put("retry-timeout", PatroniTimes.USUAL.retryTimeout() + "s");
+      assumptions.add("Patroni's default times, since it rejects those of " + dynamic.path());
     }
   }
 
-  private Path agentFile(List<UserFile> dynamic, Path folder) throws IOException {
-    if (dynamic.isEmpty()) {
-      UserFile file =
-          nodes.stream()
-              .filter(each -> each.at("bootstrap.dcs").isPresent())
-              .findFirst()
-              .orElse(nodes.getFirst());
+  private void tags(List<UserFile> files) {
+    int count =
+        UserFile.ofKind(files, Kind.HAPROXY).stream()
+            .flatMap(file -> file.writes().stream())
+            .map(writes -> HaproxyServer.of(writes).size())
+            .findFirst()
+            .orElse(keys.path("nodes").asInt(USUAL_MEMBERS));
+    Map<String, UserFile> byNode = NodeFiles.byNode(files, count);
+    byNode.forEach((node, file) -> {
+      ObjectNode tags = NodeFiles.tags(file, byNode);
+      if (!tags.isEmpty()) {
+        keys.withObject("/agent/tags").set(node, tags);
+        assumptions.add("%s has the tags of %s".formatted(node, file.path()));
+      }
+    });
+  }
+
+  private Path agentFile(UserFile dynamic, Path folder) throws IOException {
+    if (dynamic.kind() == Kind.PATRONI) {
       assumptions.add(
           "the dynamic configuration is still `bootstrap.dcs` of %s; add the output of `patronictl show-config` to be sure"
-              .formatted(file.path()));
-      return file.path();
+              .formatted(dynamic.path()));
+      return dynamic.path();
     }
-    if (!(local("postgresql") instanceof ObjectNode local)) {
-      return dynamic.getFirst().path();
+    Optional<PatroniFile> local = nodes.stream().findFirst().flatMap(UserFile::patroni);
+    if (local.isEmpty()) {
+      return dynamic.path();
     }
-    ObjectNode merged = JsonMapper.shared().createObjectNode();
-    var shown = (ObjectNode) dynamic.getFirst().json("");
-    shown.retain(
+    // The rest of the files may have passwords; UnappliedSettings names what matters of it.
+    var merged = (ObjectNode) dynamic.json("");
+    merged.retain(
         Stream.concat(PatroniKeys.TRANSLATED.stream(), PatroniKeys.PASSED_ON.stream()).toList());
-    merged.putObject("bootstrap").set("dcs", shown);
-    merged.set("postgresql", local);
-    List.of(local, shown.withObjectProperty("postgresql"))
-        .forEach(DerivedEnvironment::retainImported);
-    return AtomicFile.save(folder.resolve("merged-patroni.yml"), Subject.yaml(merged));
-  }
-
-  /** The rest of the section may have passwords. */
-  private static void retainImported(ObjectNode postgresql) {
+    var postgresql =
+        (ObjectNode)
+            JsonMapper.shared()
+                .readTree(
+                    JsonWriter.of(local.get().postgresqlWith(dynamic.patroni().orElseThrow())));
     postgresql.retain(
         Stream.concat(PatroniKeys.SWITCHES.stream(), Stream.of("parameters", "pg_ctl_timeout"))
             .toList());
-    ObjectNode parameters = postgresql.withObjectProperty("parameters");
-    parameters.remove(
-        parameters.propertyNames().stream().filter(ForeignParameters::contain).toList());
-  }
-
-  private JsonNode local(String path) {
-    return nodes.isEmpty() ? keys.missingNode() : nodes.getFirst().json(path);
+    if (postgresql.get("parameters") instanceof ObjectNode parameters) {
+      parameters.remove(
+          parameters.propertyNames().stream().filter(ForeignParameters::contain).toList());
+    }
+    merged.set("postgresql", postgresql);
+    // YAML 1.1 reads JSON without taking a string such as "off" for a boolean.
+    return AtomicFile.save(folder.resolve("merged-patroni.yml"), merged.toPrettyString());
   }
 
   private void proxy(UserFile file) {
@@ -148,45 +152,17 @@ final class DerivedEnvironment {
             .filter(store -> store.kind().isPresent());
     String kind = section.flatMap(PatroniStore::kind).orElse(StoreKind.DEFAULT.product());
     int members = facts.storeMembers().orElse(USUAL_MEMBERS);
-    putTimers(
-        keys.putObject("store").put("kind", kind).put("members", members),
-        StoreTimers.ofProduct(StoreKind.valueOf(kind.toUpperCase(Locale.ROOT))));
+    keys.putObject("store").put("kind", kind).put("members", members).put("timers", "default");
     assumptions.add(
         section.isEmpty()
             ? kind
                 + " with its default timers, since the files name none of etcd, ZooKeeper and Consul"
-            : kind + " has its default timers");
+            : kind + " has its default timers; an environment file can set others");
     if (facts.storeMembers().isEmpty()) {
       assumptions.add(
           "the store has %d members, since the files do not list them; correct it with --store-members"
               .formatted(members));
     }
-  }
-
-  private static void putTimers(ObjectNode store, StoreTimers timers) {
-    switch (timers) {
-      case StoreTimers.Etcd etcd ->
-          store
-              .put("heartbeat", text(etcd.heartbeatInterval()))
-              .put("election-timeout", text(etcd.electionTimeout()));
-      case StoreTimers.ZooKeeper zooKeeper ->
-          store
-              .put("tick-time", text(zooKeeper.tickTime()))
-              .put("init-limit", zooKeeper.initLimit())
-              .put("sync-limit", zooKeeper.syncLimit())
-              .put("min-session-timeout", text(zooKeeper.minSessionTimeout()))
-              .put("max-session-timeout", text(zooKeeper.maxSessionTimeout()));
-      case StoreTimers.Consul consul ->
-          store
-              .put("raft-multiplier", consul.raftMultiplier())
-              .put("session-ttl-min", text(consul.sessionTtlMin()))
-              .put("probe-interval", text(consul.probeInterval()))
-              .put("rpc-hold-timeout", text(consul.rpcHoldTimeout()));
-    }
-  }
-
-  private static String text(Duration duration) {
-    return duration.toMillis() + "ms";
   }
 
   private void versions() {

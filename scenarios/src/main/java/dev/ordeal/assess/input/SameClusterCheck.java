@@ -3,7 +3,6 @@ package dev.ordeal.assess.input;
 import com.google.common.net.HostAndPort;
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.HaproxyServer;
-import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.yaml.Problems;
 import java.util.Collections;
@@ -32,7 +31,6 @@ public final class SameClusterCheck {
         }
       }
     }
-    files.forEach(file -> file.patroni().ifPresent(each -> checkFailsOver(file, each, problems)));
     if (files.size() == 1 && files.getFirst().kind() == Kind.HAPROXY) {
       problems.add(
           files.getFirst().position(""),
@@ -95,20 +93,6 @@ public final class SameClusterCheck {
           patroni.position("postgresql.connect_address"),
           "%s is not among the servers for writes in %s".formatted(own.getFirst(), haproxy.path()),
           "use the files of one cluster");
-    }
-  }
-
-  private static void checkFailsOver(UserFile file, PatroniFile patroni, Problems problems) {
-    if (problems.isEmpty() && patroni.isOn("pause")) {
-      problems.add(
-          file.position(patroni.pathOf("pause")),
-          "the cluster is paused, so it does not fail over at all",
-          "run `patronictl resume`, or remove this line");
-    } else if (problems.isEmpty() && !file.json(patroni.pathOf("standby_cluster")).isEmpty()) {
-      problems.add(
-          file.position(patroni.pathOf("standby_cluster")),
-          "a standby cluster accepts no writes",
-          "remove this key to assess it as after its promotion");
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.assess.input;
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.HaproxyCheck;
 import dev.ordeal.environment.configuration.ImportedFiles;
+import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.DynamicConfiguration;
@@ -12,6 +13,7 @@ import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.world.AtomicFile;
+import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,12 +56,24 @@ public record Subject(
       List<UserFile> files, ClusterFacts stated, Path folder, Problems problems)
       throws IOException {
     ClusterFacts facts = SettledFacts.ofFiles(files, stated, problems);
+    NodeFiles.dynamicSource(files)
+        .flatMap(UserFile::patroni)
+        .ifPresent(each -> each.checkFailsOver(problems));
+    if (!problems.isEmpty()) {
+      return Optional.empty();
+    }
     var derived = new DerivedEnvironment(files, facts, folder);
     Path file = AtomicFile.save(folder.resolve(FILE), yaml(derived.keys));
     return Drafts.read(file, problems)
         .map(plan ->
-            new Subject(file, plan, files, derived.assumptions, problems.notes(), facts, List.of()))
-        .filter(_ -> problems.isEmpty());
+            new Subject(
+                file,
+                plan,
+                files,
+                derived.assumptions,
+                problems.notes(),
+                facts,
+                UnappliedSettings.of(files, plan, facts)));
   }
 
   /** Of an environment file, with the files that it names. */
@@ -82,14 +96,18 @@ public record Subject(
               .flatMap(path -> UserFile.read(path, new Problems()).stream())
               .filter(each -> each.kind() != Kind.ENVIRONMENT)
               .forEach(files::add);
+          if (file.at("agent.configuration").orElse(null) instanceof LocatedNode.Mapping own) {
+            new PatroniFile(own, false).checkFailsOver(problems);
+          }
+          ClusterFacts facts = SettledFacts.ofEnvironment(file, plan, files, stated, problems);
           return new Subject(
               file.path(),
               plan,
               files,
               List.of(),
               problems.notes(),
-              SettledFacts.ofEnvironment(file, plan, files, stated, problems),
-              List.of());
+              facts,
+              UnappliedSettings.of(files, plan, facts));
         })
         .filter(_ -> problems.isEmpty());
   }

@@ -5,7 +5,7 @@ import dev.ordeal.environment.configuration.HaproxyFile.Section;
 import dev.ordeal.environment.configuration.HaproxyRoles;
 import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniYaml;
-import dev.ordeal.environment.plan.ClusterForms;
+import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.yaml.JsonWriter;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
@@ -13,7 +13,6 @@ import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -25,9 +24,14 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * An input file of {@code assess}, such as a {@code patroni.yml}, whose kind is recognized by its
  * content.
+ *
+ * @param root the text as Patroni reads it; empty for an haproxy.cfg
+ * @param sections those of an haproxy.cfg
  */
-public record UserFile(Path path, String text, Kind kind) {
-  private static final Pattern PLACEHOLDER = Pattern.compile("^[^#]*?(\\{\\{|\\{%|<%)");
+public record UserFile(
+    Path path, String text, Kind kind, Optional<LocatedNode> root, List<Section> sections) {
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("^[^#]*?(\\{\\{.*}}|\\{%.*%}|<%[=\\s-])");
   private static final Pattern HAPROXY_SECTION =
       Pattern.compile("(?m)^\\s*(listen|backend|frontend)[ \\t]+[^:\\s]");
 
@@ -38,6 +42,17 @@ public record UserFile(Path path, String text, Kind kind) {
     HAPROXY,
     COMPOSE,
     ENVIRONMENT
+  }
+
+  public UserFile(Path path, String text, Kind kind) {
+    this(
+        path,
+        text,
+        kind,
+        kind == Kind.HAPROXY
+            ? Optional.empty()
+            : PatroniYaml.read(path.toString(), text, new Problems()),
+        kind == Kind.HAPROXY ? HaproxyFile.read(path.toString(), text, new Problems()) : List.of());
   }
 
   /** A folder stands for its Compose project. */
@@ -56,8 +71,7 @@ public record UserFile(Path path, String text, Kind kind) {
     if (Pattern.compile("(?m)^(services|include):").matcher(text).find()) {
       return Optional.of(Kind.COMPOSE);
     }
-    if (hasAny(root, List.of("nodes", "agent", "store", "proxy", "compose", "replication", "route"))
-        || hasAny(root, ClusterForms.keys())) {
+    if (root.filter(UserFile::isEnvironment).isPresent()) {
       return Optional.of(Kind.ENVIRONMENT);
     }
     List<String> lines = text.lines().toList();
@@ -71,7 +85,7 @@ public record UserFile(Path path, String text, Kind kind) {
       }
     }
     Optional<PatroniFile> patroni = root.flatMap(PatroniFile::of);
-    if (patroni.isPresent()) {
+    if (patroni.isPresent() && syntax.isEmpty()) {
       return Optional.of(patroni.get().isLocal() ? Kind.PATRONI : Kind.DYNAMIC);
     }
     if (HAPROXY_SECTION.matcher(text).find()) {
@@ -87,8 +101,22 @@ public record UserFile(Path path, String text, Kind kind) {
         : Optional.empty();
   }
 
-  private static boolean hasAny(Optional<LocatedNode> root, Collection<String> keys) {
-    return keys.stream().anyMatch(key -> root.flatMap(each -> each.at(key)).isPresent());
+  /** Both kinds of file have {@code postgresql.parameters}, which alone is an environment. */
+  private static boolean isEnvironment(LocatedNode root) {
+    if (Stream.of("scope", "bootstrap", "restapi").anyMatch(key -> root.at(key).isPresent())) {
+      return false;
+    }
+    List<String> keys = keys(root);
+    return keys.equals(List.of("postgresql"))
+        ? keys(root.at("postgresql").orElseThrow()).equals(List.of("parameters"))
+        : keys.stream()
+            .anyMatch(key -> !key.equals("postgresql") && EnvironmentReader.keys().contains(key));
+  }
+
+  private static List<String> keys(LocatedNode node) {
+    return node instanceof LocatedNode.Mapping mapping
+        ? mapping.entries().stream().map(entry -> entry.key().text()).toList()
+        : List.of();
   }
 
   public static List<UserFile> ofKind(List<UserFile> files, Kind kind) {
@@ -101,8 +129,7 @@ public record UserFile(Path path, String text, Kind kind) {
 
   /** The node at a path of keys, as Patroni reads the file. */
   public Optional<LocatedNode> at(String keys) {
-    return PatroniYaml.read(path.toString(), text, new Problems())
-        .flatMap(root -> keys.isEmpty() ? Optional.of(root) : root.at(keys));
+    return keys.isEmpty() ? root : root.flatMap(node -> node.at(keys));
   }
 
   /** Empty for the files of other programs. */
@@ -123,13 +150,13 @@ public record UserFile(Path path, String text, Kind kind) {
 
   /** HAProxy's section for writes. */
   public Optional<Section> writes() {
-    return HaproxyRoles.writes(HaproxyFile.read(path.toString(), text, new Problems()));
+    return HaproxyRoles.writes(sections);
   }
 
   /** The values of {@code maxconn} in an haproxy.cfg that can limit the clients' writes. */
   Stream<HaproxyFile.Word> connectionLimits() {
     return Stream.concat(
-            HaproxyFile.read(path.toString(), text, new Problems()).stream()
+            sections.stream()
                 .filter(section ->
                     section.kind().equals("global")
                         || writes()

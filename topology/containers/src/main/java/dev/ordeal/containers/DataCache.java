@@ -77,6 +77,7 @@ final class DataCache {
     String key =
         FORMAT
             + source
+            + (plan.storage().hasChecksums() ? "" : " without checksums")
             + labels.get("dev.ordeal.version.postgresql")
             + labels.get("dev.ordeal.passwords")
             // A user's image may have another template.
@@ -169,7 +170,13 @@ final class DataCache {
         };
     var script =
         ContainerScript.of(
-            loader, "load-data " + arguments + " " + (limit() + EMPTY_MEGABYTES), Map.of());
+            loader,
+            (plan.storage().hasChecksums() ? "" : NoChecksums.IN_TEMPLATE + " && ")
+                + "load-data "
+                + arguments
+                + " "
+                + (limit() + EMPTY_MEGABYTES),
+            Map.of());
     wait.until(() -> script.await(Duration.ofSeconds(1)).isPresent(), "timed out loading the data");
     Command.Result result = script.await(Duration.ZERO).orElseThrow();
     if (result.status().equals(Optional.of(0))) {

@@ -151,6 +151,7 @@ public final class EnvironmentContainers implements ContainerSet {
     MemberContainerPlan usual =
         bare(node, new MemberImages(plan).node(plan.agent().imageOf(node)))
             .withVariables(environment)
+            .withCommand(plan.storage().hasChecksums() ? List.of() : NoChecksums.NODE_COMMAND)
             .withVolumes(mounts);
     return plan.pooler()
         .map(pooler ->

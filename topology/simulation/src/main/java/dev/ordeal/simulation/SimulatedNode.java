@@ -35,6 +35,7 @@ final class SimulatedNode {
     this.server =
         new SimulatedServer(
             cluster.world(), cluster.network(), host, cluster.delays(), cluster.archive());
+    server.data().setChecksums(cluster.plan().storage().hasChecksums());
     this.guardian = new SimulatedGuardian(cluster.world(), host, server);
   }
 

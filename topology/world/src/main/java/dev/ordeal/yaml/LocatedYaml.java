@@ -2,6 +2,7 @@ package dev.ordeal.yaml;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -18,6 +19,8 @@ public final class LocatedYaml {
 
   private static final Pattern NO_BREAK_SPACE =
       Pattern.compile("^[ \\u00A0]*\\u00A0|[:-]\\u00A0", Pattern.MULTILINE);
+
+  private static final Pattern MISREAD_SYNTAX = Pattern.compile("([a-z_-]+:|-)?\\u00A0");
 
   private LocatedYaml() {}
 
@@ -60,7 +63,8 @@ public final class LocatedYaml {
             "a second YAML document begins here",
             "put each document in its own file");
       }
-      return root;
+      Optional<Position> space = root.stream().flatMap(LocatedYaml::noBreakSpaces).findFirst();
+      return space.isPresent() ? refuseNoBreakSpace(space.get(), problems) : root;
     } catch (BoundedParser.TooDeep deep) {
       return problems.none(
           position(file, deep.getProblemMark()), deep.getProblem(), deep.getContext());
@@ -68,10 +72,7 @@ public final class LocatedYaml {
       Position place = position(file, broken.getProblemMark());
       Optional<Position> space = noBreakSpace(file, text, place.line());
       if (space.isPresent()) {
-        return problems.none(
-            space.get(),
-            "invalid YAML: no-break space (U+00A0)",
-            "replace it with an ordinary space");
+        return refuseNoBreakSpace(space.get(), problems);
       }
       if (String.valueOf(broken.getProblem()).contains("(TAB)")) {
         return problems.none(place, "invalid YAML: tab character", "indent with spaces");
@@ -89,6 +90,26 @@ public final class LocatedYaml {
       return problems.none(
           start, "invalid YAML: " + oneLine(String.valueOf(broken.getMessage())), "");
     }
+  }
+
+  private static Optional<LocatedNode> refuseNoBreakSpace(Position position, Problems problems) {
+    return problems.none(
+        position, "invalid YAML: no-break space (U+00A0)", "replace it with an ordinary space");
+  }
+
+  /** Those that were meant as syntax, but have become part of a key or a value. */
+  private static Stream<Position> noBreakSpaces(LocatedNode node) {
+    return switch (node) {
+      case LocatedNode.Scalar scalar ->
+          !scalar.quoted() && MISREAD_SYNTAX.matcher(scalar.text()).lookingAt()
+              ? Stream.of(scalar.position())
+              : Stream.empty();
+      case LocatedNode.Sequence list -> list.items().stream().flatMap(LocatedYaml::noBreakSpaces);
+      case LocatedNode.Mapping mapping ->
+          mapping.entries().stream()
+              .flatMap(entry -> Stream.of(entry.key(), entry.value()))
+              .flatMap(LocatedYaml::noBreakSpaces);
+    };
   }
 
   /**

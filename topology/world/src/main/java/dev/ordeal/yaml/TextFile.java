@@ -2,6 +2,7 @@ package dev.ordeal.yaml;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -14,6 +15,8 @@ import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
  * other encoding is guessed, since the same byte is a different letter in each.
  */
 public final class TextFile {
+  private static final int LARGEST_MEGABYTES = 32;
+
   private TextFile() {}
 
   /** The text of {@code file}; empty, with the problem noted, if it cannot be read. */
@@ -25,8 +28,15 @@ public final class TextFile {
     if (!Files.exists(file)) {
       return problems.none(start, "there is no such file", "check the path");
     }
-    try {
-      return text(file.toString(), Files.readAllBytes(file), problems);
+    try (InputStream stream = Files.newInputStream(file)) {
+      // The size of a pipe or a device is not known in advance.
+      byte[] bytes = stream.readNBytes(LARGEST_MEGABYTES << 20);
+      return stream.read() < 0
+          ? text(file.toString(), bytes, problems)
+          : problems.none(
+              start,
+              "the file is too large: more than " + LARGEST_MEGABYTES + " MB",
+              "check the path");
     } catch (IOException unreadable) {
       String reason =
           unreadable instanceof AccessDeniedException ? "permission denied" : unreadable.toString();

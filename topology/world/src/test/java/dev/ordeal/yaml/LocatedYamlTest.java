@@ -96,6 +96,13 @@ class LocatedYamlTest {
   }
 
   @Test
+  void a_no_break_space_that_changes_the_structure_is_reported() {
+    for (String text : List.of("a:\n\u00A0\u00A0b: 1", "a:\n  ttl:\u00A040", "a:\n  b: \u00A040")) {
+      assertThat(problemsOf(text)).singleElement().asString().startsWith("f:2:").contains("U+00A0");
+    }
+  }
+
+  @Test
   void a_tag_is_refused_since_its_value_would_be_lost() {
     assertThat(problemsOf("password: !secret"))
         .containsExactly(

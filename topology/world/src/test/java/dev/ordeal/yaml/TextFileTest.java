@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,16 @@ class TextFileTest {
     byte[] whole = ("\uFEFF" + TEXT).getBytes(UTF_16LE);
     assertThat(problem(java.util.Arrays.copyOf(whole, whole.length - 1)))
         .startsWith("f:1:1: the file is not valid UTF-16LE");
+  }
+
+  @Test
+  void a_huge_file_is_refused(@TempDir Path folder) throws IOException {
+    Path dump = folder.resolve("dump.yml");
+    try (var sparse = new RandomAccessFile(dump.toFile(), "rw")) {
+      sparse.setLength(40L << 20);
+    }
+    assertThat(TextFile.read(dump, problems).isPresent()).isFalse();
+    assertThat(problems.inOrder()).singleElement().asString().contains("dump.yml", "too large");
   }
 
   @Test

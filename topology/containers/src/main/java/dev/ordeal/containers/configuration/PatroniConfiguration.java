@@ -59,10 +59,7 @@ public final class PatroniConfiguration {
         });
     tls.ifPresent(_ -> root.put("ctl", files("cacert", "certfile", "keyfile")));
     root.put("postgresql", postgresql(plan, node, subnet));
-    Map<String, Object> tags = new LinkedHashMap<>();
-    plan.agent()
-        .tagsOf(node)
-        .forEach((tag, value) -> tags.put(tag, DynamicConfiguration.scalar(value)));
+    Map<String, Object> tags = plan.agent().typedTagsOf(node);
     if (!tags.isEmpty()) {
       root.put("tags", tags);
     }

@@ -35,6 +35,9 @@ public record MemberContainerPlan(
     Map<String, String> volumes,
     Privileges privileges,
     Optional<String> user) {
+  /** The first process of Ordeal's images; a command that names it replaces the entry point. */
+  public static final String INIT = "tini";
+
   /** What the processes of a container may do. */
   public enum Privileges {
     /** They have no capability. */
@@ -211,7 +214,8 @@ public record MemberContainerPlan(
                 folder -> mounts.add(new Mount().withType(MountType.VOLUME).withTarget(folder)));
       }
     }
-    if (privileges == Privileges.APPLICATION && !command.isEmpty()) {
+    if (!command.isEmpty()
+        && (privileges == Privileges.APPLICATION || command.getFirst().equals(INIT))) {
       create.withEntrypoint(command.getFirst()).withCmd(command.subList(1, command.size()));
     }
     user.ifPresent(create::withUser);

@@ -75,20 +75,40 @@ public record PatroniFile(Mapping root, boolean isLocal) {
 
   /** The dynamic configuration; for a local file, the one with which a cluster begins. */
   Mapping dynamic() {
-    return isLocal ? Mappings.at(root, "bootstrap.dcs") : root;
+    if (!isLocal) {
+      return root;
+    }
+    Mapping written = Mappings.at(root, "bootstrap.dcs");
+    return usesCitus() ? Mappings.merged(written, parse("synchronous_mode: quorum")) : written;
+  }
+
+  /** Patroni ignores the section if it is incomplete. Citus makes synchronous mode the default. */
+  public boolean usesCitus() {
+    return root.at("citus.group").isPresent() && root.at("citus.database").isPresent();
+  }
+
+  /** Reports a cluster that cannot be tested, since it never has a primary that is replaced. */
+  public void checkFailsOver(Problems problems) {
+    if (isOn("pause")) {
+      problems.add(
+          dynamic().at("pause").orElseThrow().position(),
+          "the cluster is paused, so it does not fail over at all",
+          "run `patronictl resume`, or remove this line");
+    } else if (Stream.of("host", "port", "restore_command")
+        .flatMap(key -> dynamic().at("standby_cluster." + key).stream())
+        .anyMatch(PatroniYaml::isTruthy)) {
+      problems.add(
+          dynamic().at("standby_cluster").orElseThrow().position(),
+          "a standby cluster accepts no writes",
+          "remove this key to test it as after its promotion");
+    }
   }
 
   /**
    * The section {@code postgresql} in effect. The local one wins, where Patroni reads it at all.
    */
   Mapping postgresql() {
-    Mapping local = Mappings.at(isLocal ? root : EMPTY, "postgresql");
-    return Mappings.patched(
-        Mappings.at(dynamic(), "postgresql"),
-        Mappings.without(
-            Mappings.without(local, "use_slots"::equals),
-            "parameters",
-            ForeignParameters::isOnlyDynamic));
+    return postgresqlWith(this);
   }
 
   /** The value in effect of a dynamic setting, such as {@code postgresql.use_slots}. */
@@ -96,6 +116,17 @@ public record PatroniFile(Mapping root, boolean isLocal) {
     return path.startsWith("postgresql.")
         ? PatroniYaml.text(postgresql(), path.substring("postgresql.".length()))
         : PatroniYaml.text(dynamic(), path);
+  }
+
+  /** The section {@code postgresql} that is in effect with another dynamic configuration. */
+  public Mapping postgresqlWith(PatroniFile shown) {
+    Mapping local = Mappings.at(isLocal ? root : EMPTY, "postgresql");
+    return Mappings.patched(
+        Mappings.at(shown.dynamic(), "postgresql"),
+        Mappings.without(
+            Mappings.without(local, "use_slots"::equals),
+            "parameters",
+            ForeignParameters::isOnlyDynamic));
   }
 
   public boolean isOn(String setting) {
@@ -108,7 +139,7 @@ public record PatroniFile(Mapping root, boolean isLocal) {
       return Optional.of(usual);
     }
     return setting(key)
-        .filter(text -> text.matches("\\d{1,15}(\\.\\d+)?"))
+        .filter(text -> text.matches("-?\\d{1,15}(\\.\\d+)?"))
         .map(text -> Long.valueOf(text.replaceFirst("\\..*", "")));
   }
 
@@ -192,6 +223,11 @@ public record PatroniFile(Mapping root, boolean isLocal) {
             .toList());
   }
 
+  /** The tags that decide a failover and that name no other node. */
+  public Mapping decidingTags() {
+    return Mappings.without(tags(), tag -> !PatroniKeys.DECIDING_TAGS.contains(tag));
+  }
+
   /** A priority of 0 excludes a node, unless {@code nofailover} or {@code nosync} is false. */
   private static boolean hasEffect(LocatedNode.Entry tag, Mapping tags) {
     String name = tag.key().text();
@@ -201,10 +237,10 @@ public record PatroniFile(Mapping root, boolean isLocal) {
             || tags.entry(name.replaceFirst("^no", "") + "_priority").isPresent());
   }
 
-  /** Patroni parses {@code use_slots}; for other switches, any value that is not empty is true. */
+  /** Patroni parses two switches; for the others, any value that is not empty is true. */
   static LocatedNode.Entry asSwitch(LocatedNode.Entry entry) {
     boolean isOn =
-        entry.key().text().equals("use_slots")
+        entry.key().text().matches("use_slots|nostream")
             ? entry.value() instanceof Scalar value && PatroniModes.isTrue(value.text())
             : PatroniYaml.isTruthy(entry.value());
     return new LocatedNode.Entry(

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -54,6 +55,9 @@ final class PatroniImport {
           "this is not a Patroni configuration",
           "specify patroni.yml, or the output of `patronictl show-config`");
     }
+    if (!environment.sets("agent.configuration.pause")) {
+      patroni.get().checkFailsOver(problems);
+    }
     return Optional.of(new PatroniImport(patroni.get(), environment, problems).read())
         .filter(_ -> problems.size() == before);
   }
@@ -75,8 +79,12 @@ final class PatroniImport {
       }
     }
     postgresql();
+    if (Set.of("kind", "members", "image").containsAll(environment.keysOf("store"))) {
+      result.take("store.timers", root.position(), "default", "the store's default timers");
+    }
     if (file.isLocal()) {
       file.store().ifPresent(this::store);
+      checksums();
       localKeys();
     }
     return result;
@@ -99,13 +107,29 @@ final class PatroniImport {
     boolean strict = file.isOn("synchronous_mode_strict");
     String replication = file.replication();
     Position position = numbers.position("synchronous_mode");
+    if (replication.equals(PatroniModes.QUORUM)
+        && environment
+            .text("versions.patroni")
+            .filter(release -> release.startsWith("3."))
+            .isPresent()) {
+      // Before 4.0.0 the default for Citus is true, and the word quorum is not true.
+      word = Boolean.toString(root.at(file.pathOf("synchronous_mode")).isEmpty());
+      replication = PatroniModes.replication(word, strict);
+      result.add(
+          "adjusted as Patroni does",
+          List.of("synchronous_mode from quorum to " + word + " (Patroni 3 has no quorum mode)"));
+    }
     if (replication.equals(PatroniModes.ASYNCHRONOUS)) {
       result.take("replication.mode", position, replication, "synchronous_mode off");
       return;
     }
     boolean isCounted =
         environment.sets("replication.mode") || environment.sets("replication.standbys");
-    String count = isCounted ? "1" : Long.toString(numbers.number("synchronous_node_count", 1));
+    String count =
+        isCounted
+            ? "1"
+            : Integer.toString(
+                Math.clamp(numbers.numberOrUsual("synchronous_node_count", 1), 1, 98));
     result.take(
         "replication.mode",
         position,
@@ -124,22 +148,44 @@ final class PatroniImport {
     }
   }
 
-  /** The default is imported only where it can replace the store of another environment. */
+  /** The default kind is imported only where it can replace the store of another environment. */
   private void store(PatroniStore store) {
+    if (store.kind().isEmpty()) {
+      result.note(
+          "Ordeal cannot run `%s` as the store, so results that involve the store do not apply to your cluster"
+              .formatted(store.section()));
+      return;
+    }
+    String kind = store.kind().get();
+    Position position = store.settings().position();
+    Optional<String> other = environment.storeKind().filter(own -> !own.equals(kind));
+    if (other.isPresent()) {
+      result.note(
+          "it is written for %s, but the environment file has %s; set `store: { kind: %s }` there"
+              .formatted(kind, other.get(), kind));
+      return;
+    }
+    if (!store.isDefaultKind() || environment.sets("based-on")) {
+      result.take("store.kind", position, kind, "store " + kind);
+    }
     store
-        .kind()
-        .ifPresent(kind -> {
-          Optional<String> own = environment.storeKind();
-          boolean differs = own.isPresent() && !own.get().equals(kind);
-          if (differs) {
-            result.note(
-                "it is written for %s, but the environment file has %s; set `store: { kind: %s }` there"
-                    .formatted(kind, own.get(), kind));
-          }
-          if (!differs && (!store.isDefaultKind() || environment.sets("based-on"))) {
-            result.take("store.kind", store.settings().position(), kind, "store " + kind);
-          }
-        });
+        .members()
+        .ifPresent(count ->
+            result.take("store.members", position, count.toString(), count + " store members"));
+  }
+
+  private void checksums() {
+    int version =
+        environment
+            .text("versions.postgresql")
+            .filter(text -> text.matches("\\d\\d"))
+            .map(Integer::valueOf)
+            .or(file::postgresqlVersion)
+            .orElse(0);
+    file.dataChecksums(Optional.of(version))
+        .map(isOn -> isOn ? "on" : "off")
+        .ifPresent(
+            word -> result.take("data-checksums", root.position(), word, "data checksums " + word));
   }
 
   /** Logical slots move to the database that exists, and to a plugin that every image has. */
@@ -212,7 +258,8 @@ final class PatroniImport {
       String name = entry.key().text();
       if (ForeignParameters.contain(name)) {
         foreign.add(name);
-      } else if (!PatroniYaml.isNull(entry.value())) {
+      } else if (!PatroniYaml.isNull(entry.value())
+          && !(entry.value() instanceof LocatedNode.Mapping)) {
         taken.add(new LocatedNode.Entry(entry.key(), parameter(entry.value())));
       }
     }
@@ -260,12 +307,12 @@ final class PatroniImport {
       if (PatroniKeys.STORES.contains(key) || PatroniKeys.REPLACED.contains(key)) {
         result.replace(List.of(key));
       } else if (key.equals("tags")) {
-        tags(file.tags());
+        tags();
       } else if (key.equals("bootstrap")) {
         result.ignore(
             Mappings.at(root, key).entries().stream()
                 .map(each -> each.key().text())
-                .filter(name -> !name.equals("dcs"))
+                .filter(name -> !name.matches("dcs|initdb"))
                 .map(name -> "bootstrap." + name)
                 .toList());
       } else if (!key.equals("postgresql") && !isWatchdogOff(entry)) {
@@ -275,32 +322,39 @@ final class PatroniImport {
   }
 
   private boolean isWatchdogOff(LocatedNode.Entry entry) {
-    return entry.key().text().equals("watchdog")
-        && PatroniYaml.text(root, "watchdog.mode")
-            .filter(mode -> mode.matches("(?i)false|off|disabled?"))
-            .isPresent();
+    return entry.key().text().equals("watchdog") && !file.usesWatchdog().orElse(true);
   }
 
-  /** Tags apply to the node whose file this is; the environment may have one of its name. */
-  private void tags(LocatedNode.Mapping tags) {
-    List<LocatedNode.Entry> set = tags.entries();
-    List<LocatedNode.Entry> deciding =
-        set.stream()
-            .filter(entry -> PatroniKeys.DECIDING_TAGS.contains(entry.key().text()))
-            .toList();
-    Optional<String> name = PatroniYaml.text(root, "name").filter(environment.nodes()::contains);
-    if (name.isPresent() && !deciding.isEmpty()) {
+  /**
+   * Tags go to the node with the file's name, or else to the first one. An environment file that
+   * has tags decides on all nodes that it does not name as the file does.
+   */
+  private void tags() {
+    LocatedNode.Mapping tags = file.tags();
+    boolean isDecided = environment.root().at("agent.tags").isPresent();
+    List<String> nodes = isDecided ? environment.nodes() : environment.nodesOrDefaults();
+    Optional<String> node =
+        PatroniYaml.text(root, "name")
+            .filter(nodes::contains)
+            .or(() -> nodes.stream().filter(_ -> !isDecided).findFirst());
+    List<LocatedNode.Entry> taken = new ArrayList<>(file.decidingTags().entries());
+    tags.entry("replicatefrom")
+        .filter(tag -> nodes.contains(PatroniYaml.joined(tag.value())))
+        .ifPresent(taken::add);
+    if (node.isPresent() && !taken.isEmpty()) {
       result.take(
-          "agent.tags." + name.get(),
-          new LocatedNode.Mapping(tags.position(), deciding),
-          deciding.stream()
+          "agent.tags." + node.get(),
+          new LocatedNode.Mapping(tags.position(), taken),
+          taken.stream()
               .map(entry -> "tags." + describe(entry))
-              .collect(Collectors.joining(", ", "", " of " + name.get())));
+              .collect(Collectors.joining(", ", "", " of " + node.get())));
     }
     result.ignore(
-        set.stream()
-            .filter(entry -> name.isEmpty() || !deciding.contains(entry))
-            .map(entry -> "tags." + entry.key().text())
+        tags.entries().stream()
+            .filter(entry -> !taken.contains(entry))
+            .map(entry -> entry.key().text())
+            .filter(tag -> !environment.tags().contains(tag))
+            .map(tag -> "tags." + tag)
             .toList());
   }
 }

@@ -59,24 +59,35 @@ final class PatroniNumbers {
     }
   }
 
-  /** Patroni takes a number of bytes, and ignores a value with a unit. */
   void takeLag() {
     String key = "maximum_lag_on_failover";
     String path = "replication.maximum-lag-on-failover";
-    if (environment.sets(path)) {
-      return;
+    if (!environment.sets(path)) {
+      long lag = Math.max(0, numberOrUsual(key, USUAL_LAG));
+      result.take(path, position(key), lag + "B", key + " " + lag);
     }
-    Optional<String> withUnit = file.setting(key).filter(text -> text.matches("\\d+ ?[A-Za-z]+"));
-    withUnit.ifPresent(text ->
-        result.add(
-            "adjusted as Patroni does",
-            List.of("%s from %s to %d (it takes no unit)".formatted(key, text, USUAL_LAG))));
-    long lag = withUnit.isPresent() ? USUAL_LAG : number(key, USUAL_LAG);
-    result.take(path, position(key), lag + "B", key + " " + lag);
+  }
+
+  /** For the settings of which Patroni ignores a value that is not a number. */
+  long numberOrUsual(String key, long usual) {
+    Optional<Long> number = file.number(key, usual);
+    if (number.isEmpty()) {
+      String text = file.setting(key).orElse("its value");
+      result.add(
+          "adjusted as Patroni does",
+          List.of(
+              "%s from %s to %d (it takes %s)"
+                  .formatted(
+                      key,
+                      text,
+                      usual,
+                      text.matches("\\d+ ?[A-Za-z]+") ? "no unit" : "only a number")));
+    }
+    return number.orElse(usual);
   }
 
   /** The number under {@code key}, without its fraction; {@code usual} if there is none. */
-  long number(String key, long usual) {
+  private long number(String key, long usual) {
     Optional<Long> number = file.number(key, usual);
     if (number.isEmpty()) {
       problems.add(

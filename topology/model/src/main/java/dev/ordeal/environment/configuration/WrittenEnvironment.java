@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +62,15 @@ record WrittenEnvironment(LocatedNode.Mapping root) {
     return node.orElse(null) instanceof LocatedNode.Mapping mapping
         ? mapping.entries().stream()
         : Stream.empty();
+  }
+
+  /** The names that the nodes have, unless the proxy's file decides on another number. */
+  List<String> nodesOrDefaults() {
+    return nodes().isEmpty()
+        ? IntStream.rangeClosed(1, Math.clamp(nodeCount().orElse(3), 1, 99))
+            .mapToObj(i -> "node" + i)
+            .toList()
+        : nodes();
   }
 
   /** The names of the nodes; none if it only has their number. */

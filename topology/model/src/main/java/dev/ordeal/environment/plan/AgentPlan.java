@@ -79,6 +79,18 @@ public record AgentPlan(
     return tags.getOrDefault(node.value(), new TreeMap<>());
   }
 
+  /** The same for an agent's file. Only a single word can be a number or a boolean. */
+  public SortedMap<String, Object> typedTagsOf(NodeName node) {
+    SortedMap<String, Object> typed = new TreeMap<>();
+    tagsOf(node)
+        .forEach((tag, value) -> {
+          if (!value.matches("null|~")) {
+            typed.put(tag, value.matches("-?\\w+") ? DynamicConfiguration.scalar(value) : value);
+          }
+        });
+    return typed;
+  }
+
   /** Whether {@code node} serves reads while it is a replica. */
   public boolean takesReads(NodeName node) {
     return !isTrue(tagsOf(node).getOrDefault("noloadbalance", ""));

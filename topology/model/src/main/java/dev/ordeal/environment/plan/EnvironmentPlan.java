@@ -88,6 +88,11 @@ public record EnvironmentPlan(
     return parameters.getOrDefault("archive_command", "").startsWith("wal-archive ");
   }
 
+  /** Whether {@code wal_log_hints} is on, as both agents set it by default. */
+  public boolean logsHints() {
+    return !parameters.getOrDefault("wal_log_hints", "on").matches("(?i)off|false|no|0");
+  }
+
   /** The names of the route's proxies. */
   public List<NodeName> proxyNames() {
     return route.proxies().stream().map(ProxyPlan::name).toList();

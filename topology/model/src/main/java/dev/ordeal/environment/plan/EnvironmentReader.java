@@ -53,6 +53,11 @@ public final class EnvironmentReader {
         : name.substring(0, Math.min(name.length(), LONGEST_NAME));
   }
 
+  /** The keys at the top of an environment file. */
+  public static List<String> keys() {
+    return FILE.fields().stream().map(Field::name).toList();
+  }
+
   /** Whether {@code file} looks like an environment: at least half of its keys are those of one. */
   public static boolean declaresOne(Path file) {
     var ignored = new Problems();
@@ -87,8 +92,7 @@ public final class EnvironmentReader {
       return problems.none(
           root.get().position(),
           "this file is a scenario, not an environment",
-          "use a file with keys such as "
-              + String.join(", ", FILE.fields().stream().map(Field::name).toList()));
+          "use a file with keys such as " + String.join(", ", keys()));
     }
     Optional<EnvironmentPlan> plan =
         root.map(node -> ImportedFiles.merged(node, problems))

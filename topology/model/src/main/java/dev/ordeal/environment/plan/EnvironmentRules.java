@@ -108,6 +108,7 @@ final class EnvironmentRules {
     refuseChange(file, PROXY, EnvironmentForm.PROXY_COUNT, problems);
     ProxyOptions.FIELDS.forEach(key -> refuseChange(file, PROXY, key, problems));
     refuseChange(file, STORE, StoreForm.IMAGE, problems);
+    refuseChange(file, STORE, StoreForm.TIMERS, problems);
     for (StoreKind kind : StoreKind.values()) {
       StoreForm.timers(kind).forEach(key -> refuseChange(file, STORE, key, problems));
     }
@@ -213,16 +214,11 @@ final class EnvironmentRules {
           "`standbys` cannot be set in asynchronous mode",
           "remove it, or set `mode` to synchronous, strict or quorum");
     }
-    // A user's agents may ask for more standbys than there are; Patroni then uses all of them.
-    boolean isCopy = file.has(COMPOSE) || !plan.offers(Capability.MANAGED_SETTINGS);
-    if (!asynchronous && !isCopy && replication.synchronousStandbys() >= plan.nodes().size()) {
-      problems.add(
-          file.has(REPLICATION) ? place(file, REPLICATION, STANDBYS) : file.positionOf(NODES),
-          replication.synchronousStandbys()
-              + " synchronous standbys are too many for "
-              + plan.nodes().size()
-              + " nodes",
-          "use at most " + (plan.nodes().size() - 1));
+    int standbys = plan.nodes().size() - 1;
+    if (!asynchronous && replication.synchronousStandbys() > standbys) {
+      problems.note(
+          "%d synchronous standbys are asked for, but there are only %d; the agents use those that exist"
+              .formatted(replication.synchronousStandbys(), standbys));
     }
   }
 

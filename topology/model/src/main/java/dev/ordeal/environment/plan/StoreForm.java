@@ -38,6 +38,17 @@ final class StoreForm {
               "write it with its tag, such as zookeeper:3.9"),
           "Your own image for the members of the store.");
 
+  static final Field<Timers> TIMERS =
+      Field.optional(
+          "timers",
+          Scalars.oneOf("a set of timers", Timers.class),
+          "Ordeal's short timers, or the product's defaults; the other keys change them.");
+
+  enum Timers {
+    SHORT,
+    DEFAULT
+  }
+
   static final Field<Duration> HEARTBEAT =
       Field.optional(
           "heartbeat",
@@ -124,8 +135,13 @@ final class StoreForm {
   /** {@code base} with the changes in {@code values}. */
   static StorePlan read(StorePlan base, Values values) {
     StoreKind kind = values.get(KIND, base.kind());
-    StorePlan changed =
-        base.with(timers(kind == base.kind() ? base.timers() : StoreTimers.usual(kind), values));
+    StoreTimers start =
+        values
+            .get(TIMERS)
+            .map(set ->
+                set == Timers.DEFAULT ? StoreTimers.ofProduct(kind) : StoreTimers.usual(kind))
+            .orElse(kind == base.kind() ? base.timers() : StoreTimers.usual(kind));
+    StorePlan changed = base.with(timers(start, values));
     boolean isCount =
         values.mapping().at(MEMBERS.name()).orElse(null) instanceof LocatedNode.Scalar;
     return values
@@ -164,7 +180,7 @@ final class StoreForm {
   }
 
   private static Form form() {
-    List<Field<?>> fields = new ArrayList<>(List.of(KIND, MEMBERS, IMAGE));
+    List<Field<?>> fields = new ArrayList<>(List.of(KIND, MEMBERS, IMAGE, TIMERS));
     Stream.of(StoreKind.values()).map(StoreForm::timers).forEach(fields::addAll);
     return new Form("`store`", fields);
   }

@@ -216,7 +216,7 @@ public final class ObservedStart {
     }
     List<String> missing = SteadyState.missingServers(plan, cluster, views, archiveFed);
     return missing.isEmpty() && plan.offers(Capability.MANAGED_SETTINGS)
-        ? SteadyState.missingSynchronous(cluster, SteadyState.synchronousStandbys(plan, cluster))
+        ? SteadyState.missingSynchronous(cluster, SteadyState.settledStandbys(plan, cluster))
         : missing;
   }
 

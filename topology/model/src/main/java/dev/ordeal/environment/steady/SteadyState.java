@@ -2,6 +2,7 @@ package dev.ordeal.environment.steady;
 
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.environment.running.Probes.ClusterView;
 import dev.ordeal.environment.running.Probes.ProxyView;
 import dev.ordeal.environment.running.Probes.ServerView;
@@ -37,7 +38,7 @@ final class SteadyState {
     }
     NodeName leader = cluster.leader().get();
     List<String> missing = new ArrayList<>(missingServers(plan, cluster, servers, Set.of()));
-    missing.addAll(missingSynchronous(cluster, synchronousStandbys(plan, cluster)));
+    missing.addAll(missingSynchronous(cluster, settledStandbys(plan, cluster)));
     Set<NodeName> all = new TreeSet<>(plan.nodes());
     Set<NodeName> readable =
         replicas(plan, cluster).stream()
@@ -82,13 +83,28 @@ final class SteadyState {
 
   /** The number of synchronous standbys that the plan asks for and that its nodes allow. */
   static int synchronousStandbys(EnvironmentPlan plan, ClusterView cluster) {
+    return Math.min(plan.replication().synchronousStandbys(), eligible(plan, cluster).size());
+  }
+
+  /**
+   * The number of them once the agent has nothing left to add. A quorum takes in every standby that
+   * may be promoted; until then, a new primary may wait for a standby that is gone.
+   */
+  static int settledStandbys(EnvironmentPlan plan, ClusterView cluster) {
+    int needed = synchronousStandbys(plan, cluster);
+    return plan.replication().mode() == Replication.Mode.QUORUM
+        ? Math.max(
+            needed,
+            (int) eligible(plan, cluster).stream().filter(plan.agent()::canBePromoted).count())
+        : needed;
+  }
+
+  private static List<NodeName> eligible(EnvironmentPlan plan, ClusterView cluster) {
     List<NodeName> replicas = replicas(plan, cluster);
-    long eligible =
-        replicas.stream()
-            .filter(plan.agent()::canBeSynchronous)
-            .filter(replica -> !cascades(plan, replica, replicas))
-            .count();
-    return Math.min(plan.replication().synchronousStandbys(), (int) eligible);
+    return replicas.stream()
+        .filter(plan.agent()::canBeSynchronous)
+        .filter(replica -> !cascades(plan, replica, replicas))
+        .toList();
   }
 
   static List<String> missingSynchronous(ClusterView cluster, int expected) {

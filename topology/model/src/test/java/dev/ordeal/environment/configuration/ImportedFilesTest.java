@@ -85,7 +85,7 @@ class ImportedFilesTest {
     assertThat(ConfiguredPlan.of(folder, environment).plan().store().kind())
         .isEqualTo(StoreKind.CONSUL);
     assertThat(ImportedFiles.expanded(folder.resolve("mine.yaml"), environment))
-        .contains("store: {\"kind\": \"consul\"}");
+        .contains("store: {\"timers\": \"default\", \"kind\": \"consul\"}");
     assertThat(
             ConfiguredPlan.of(folder, environment + "store: { kind: etcd }").plan().store().kind())
         .isEqualTo(StoreKind.ETCD);

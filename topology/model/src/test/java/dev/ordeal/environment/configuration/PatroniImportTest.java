@@ -82,7 +82,8 @@ class PatroniImportTest {
                 + " synchronous_node_count 1, master_start_timeout 300, failsafe_mode true,"
                 + " slots debezium, use_pg_rewind true, use_slots true,"
                 + " remove_data_directory_on_rewind_failure false,"
-                + " remove_data_directory_on_diverged_timelines false, 5 PostgreSQL parameters",
+                + " remove_data_directory_on_diverged_timelines false, 5 PostgreSQL parameters,"
+                + " the store's default timers, 3 store members, data checksums on",
             "autobase/patroni.yml: replaced by Ordeal's own: databases and plugins of slots,"
                 + " postgresql.listen, postgresql.connect_address, postgresql.data_dir,"
                 + " postgresql.bin_dir, postgresql.pgpass, postgresql.authentication,"
@@ -91,7 +92,7 @@ class PatroniImportTest {
                 + " auto_explain.log_min_duration, password_encryption, unix_socket_directories,"
                 + " scope, name, namespace, log, restapi, etcd3",
             "autobase/patroni.yml: ignored: postgresql.create_replica_methods,"
-                + " postgresql.basebackup, bootstrap.method, bootstrap.initdb, watchdog");
+                + " postgresql.basebackup, bootstrap.method, watchdog");
   }
 
   @Test
@@ -123,9 +124,8 @@ class PatroniImportTest {
     assertThat(named.notes().getLast()).isEqualTo("patroni.yml: ignored: tags.dc");
 
     ConfiguredPlan counted = written(configuration, file);
-    assertThat(counted.plan().agent().tags()).isEmpty();
-    assertThat(counted.notes().getLast())
-        .isEqualTo("patroni.yml: ignored: tags.nofailover, tags.dc");
+    assertThat(counted.plan().agent().tags()).containsOnlyKeys("node1");
+    assertThat(counted.notes().getFirst()).endsWith("tags.nofailover true of node1");
   }
 
   @Test
@@ -310,7 +310,6 @@ class PatroniImportTest {
       textBlock =
           """
           ttl: __TTL__                            | patroni.yml:1:6: expected a whole number for `ttl`; use a value such as 30
-          '{synchronous_mode: on, synchronous_node_count: 3}' | patroni.yml:1:48: 3 synchronous standbys are too many for 3 nodes; use at most 2
           services: {}                            | patroni.yml:1:1: this is not a Patroni configuration; specify patroni.yml, or the output of `patronictl show-config`
           just words                              | patroni.yml:1:1: this is not a Patroni configuration; specify patroni.yml, or the output of `patronictl show-config`
           'ttl: {{ ttl }}'                        | patroni.yml:1:7: a key must be a scalar, not a list or mapping; if this is a template, render it first

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.Plans;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.running.Probes.ClusterView;
@@ -14,12 +15,15 @@ import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.names.Role;
+import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three nodes with node1 as leader; each test breaks something. */
 class SteadyStateTest {
@@ -87,6 +91,18 @@ class SteadyStateTest {
   void there_is_no_synchronous_standby() {
     cluster = new ClusterView(Optional.of(NODE1), List.of(), true, List.of(NODE2, NODE3));
     assertThat(missing()).containsExactly("only 0 of 1 synchronous standbys are active");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"site, false", "nofailover, true", "nosync, true"})
+  void a_quorum_needs_every_standby_that_may_be_promoted(String tag, boolean isSteady) {
+    String text =
+        "{replication: {mode: quorum}, proxy: {name: proxy1}, agent: {tags: {node3: {%s: true}}}}"
+            .formatted(tag);
+    plan = EnvironmentReader.read("e", "e.yaml", text, new Problems()).orElseThrow();
+
+    assertThat(missing())
+        .isEqualTo(isSteady ? List.of() : List.of("only 1 of 2 synchronous standbys are active"));
   }
 
   @Test

@@ -10,13 +10,14 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.names.NodeName;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
 
 /**
  * The configuration of a simulated node's agent: its file, parsed by the agent's own reader, and
@@ -46,23 +47,22 @@ public final class NodeConfiguration implements SettingsReader {
   }
 
   private static String file(EnvironmentPlan plan, NodeName node) {
-    String store =
-        new Dump(DumpSettings.builder().build())
-            .dumpToString(plan.store().kind().agentConfiguration(plan.store().members()));
+    Map<String, Object> sections =
+        new LinkedHashMap<>(plan.store().kind().agentConfiguration(plan.store().members()));
+    sections.put("tags", plan.agent().typedTagsOf(node));
     return """
     scope: %1$s
     name: %2$s
     restapi: { listen: "0.0.0.0:8008", connect_address: "%2$s:8008" }
     %3$s
     bootstrap: { dcs: {} }
-    tags: %4$s
     postgresql:
       listen: "0.0.0.0:5432"
       connect_address: "%2$s:5432"
       data_dir: /data
       bin_dir: /usr/bin
       pgpass: /pgpass
-      %5$s
+      %4$s
       authentication:
         superuser: { username: postgres, password: "1" }
         replication: { username: replicator, password: "2" }
@@ -70,15 +70,9 @@ public final class NodeConfiguration implements SettingsReader {
         .formatted(
             plan.name(),
             node,
-            store,
-            tags(plan.agent().tagsOf(node)),
+            new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build())
+                .dumpToString(sections),
             plan.hasArchive() ? "recovery_conf: { restore_command: wal-archive get %f %p }" : "");
-  }
-
-  private static String tags(Map<String, String> tags) {
-    return tags.entrySet().stream()
-        .map(tag -> tag.getKey() + ": " + tag.getValue())
-        .collect(Collectors.joining(", ", "{ ", " }"));
   }
 
   /** The name of the cluster in the store. */

@@ -79,6 +79,10 @@ final class SimulatedReplicaCreation {
       throw new PortFailure.Refused(
           "pg_rewind needs a primary, but " + leader.name() + " is not one");
     }
+    if (!server.data().logsHints()) {
+      throw new PortFailure.Refused(
+          "pg_rewind failed: target server needs to use either data checksums or \"wal_log_hints = on\"");
+    }
     transfer(leader.host(), leader.port(), Delays::rewind, "pg_rewind", true);
     server.data().copy(servers.apply(leader.host()).data());
   }

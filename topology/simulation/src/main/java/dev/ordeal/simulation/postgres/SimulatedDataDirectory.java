@@ -1,5 +1,6 @@
 package dev.ordeal.simulation.postgres;
 
+import dev.ordeal.agent.configuration.values.LenientValues;
 import dev.ordeal.agent.postgres.storage.ControlData;
 import dev.ordeal.agent.postgres.storage.WalFolder;
 import dev.ordeal.environment.WalChain;
@@ -21,6 +22,7 @@ public final class SimulatedDataDirectory {
 
   private boolean present;
   private boolean unfinished;
+  private boolean hasChecksums = true;
   String systemIdentifier = "";
   final WriteAheadLog wal = new WriteAheadLog();
   final CommittedRows tables = new CommittedRows();
@@ -131,6 +133,17 @@ public final class SimulatedDataDirectory {
   /** Whether the directory holds a complete cluster. */
   public boolean hasCluster() {
     return present && !unfinished;
+  }
+
+  /** For this directory and all that replace it, since a cluster has them or not as a whole. */
+  public void setChecksums(boolean isOn) {
+    hasChecksums = isOn;
+  }
+
+  /** Whether changes of hint bits are in the WAL, which pg_rewind requires. */
+  public boolean logsHints() {
+    return hasChecksums
+        || LenientValues.truth(files.parameters().getOrDefault("wal_log_hints", "on")).orElse(true);
   }
 
   /** Whether a copy or a rewind is in progress, or was interrupted. */

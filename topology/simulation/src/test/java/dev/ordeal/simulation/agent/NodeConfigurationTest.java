@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class NodeConfigurationTest {
   /** The checks must judge a takeover by the timeout that the agent uses. */
@@ -42,6 +43,17 @@ final class NodeConfigurationTest {
     DynamicSettings agent = new NodeConfiguration(plan, plan.nodes().getFirst()).read(key, false);
 
     assertThat(FastFailoverSetting.timeout(written)).isEqualTo(agent.failover().fastTimeout());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"north, nofailover: true", "rack [7", "[7", "a: b", "%s # c"})
+  void the_value_of_a_tag_stays_text(String value) {
+    String text = "agent: {tags: {node1: {site: '%s'}}}".formatted(value);
+    EnvironmentPlan plan =
+        EnvironmentReader.read("e", "e.yaml", text, new Problems()).orElseThrow();
+
+    assertThat(new NodeConfiguration(plan, plan.nodes().getFirst()).local().tags().written())
+        .isEqualTo(Map.of("site", value));
   }
 
   @Test

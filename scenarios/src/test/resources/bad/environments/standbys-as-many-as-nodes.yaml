@@ -1,2 +1,0 @@
-nodes: 3
-replication: { mode: synchronous, standbys: 3 }
