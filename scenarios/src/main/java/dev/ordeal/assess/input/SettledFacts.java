@@ -14,6 +14,7 @@ import dev.ordeal.yaml.Problems;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** Combines the facts that the options state with those that the user's files settle. */
 final class SettledFacts {
@@ -70,7 +71,16 @@ final class SettledFacts {
     check.of("--watchdog", "agent.configuration-file", ClusterFacts::watchdog);
     check.of("--data-checksums", "data-checksums", ClusterFacts::dataChecksums);
     check.of("--pooler", "pooler", ClusterFacts::pooler);
-    return stated.or(settled).or(ClusterFacts.ofWatchdog(watchdog(files)));
+    return stated.or(settled).or(ClusterFacts.ofWatchdog(watchdog(files).or(() -> devices(plan))));
+  }
+
+  /** Yes if a Compose project gives each node a watchdog device, which Patroni uses by default. */
+  private static Optional<Boolean> devices(EnvironmentPlan plan) {
+    if (!(plan.kind() instanceof ComposePlan copy)) {
+      return Optional.empty();
+    }
+    JsonNode model = copy.model();
+    return only(plan.nodes().stream().allMatch(node -> copy.hasWatchdog(model, node)), true);
   }
 
   private record Contradictions(

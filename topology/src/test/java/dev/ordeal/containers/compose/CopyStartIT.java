@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.containers.Environments;
+import dev.ordeal.containers.addresses.Subnet;
 import dev.ordeal.containers.configuration.Home;
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.plan.ComposePlans;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.running.Environment;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.world.RealWorld;
@@ -207,6 +210,32 @@ class CopyStartIT {
 
   private static String imageId(String image) {
     return ContainerEngine.connect().client().inspectImageCmd(image).exec().getId();
+  }
+
+  @Test
+  void a_copy_has_a_subnet_of_the_engines_choice_and_names_the_watchdog_that_it_lacks()
+      throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("docker-compose.yml"),
+            COMPOSE
+                .formatted(Images.configured().toxiproxy(), "sleep infinity")
+                .replace("patroni1: *part", "patroni1: { <<: *part, devices: [ /dev/watchdog ] }"));
+    try (Environment copy = Environments.of(ComposePlans.demo(file), RealWorld.of(1))) {
+      var started = CompletableFuture.supplyAsync(() -> catchThrowable(copy::start));
+      String id = awaitRunning(copy, started, "patroni1");
+      var network =
+          ContainerEngine.connect().client().inspectNetworkCmd().withNetworkId(id + "-default");
+
+      assertThat(OwnNetwork.subnets(network.exec()))
+          .singleElement()
+          .matches(subnet -> Subnet.all().stream().noneMatch(own -> own.overlaps(subnet)));
+      assertThat(copy.limitations())
+          .containsExactly(new NotedFact.NotTested("the watchdog device of patroni1"));
+
+      copy.abandonStart();
+      assertThat(started.get()).hasMessageContaining("interrupted");
+    }
   }
 
   @Test

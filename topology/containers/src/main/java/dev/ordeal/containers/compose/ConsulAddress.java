@@ -9,7 +9,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sets the address that a Consul agent advertises in the copy of a Compose project. By default
- * Consul looks for a private one, and exits since it does not count 198.18.0.0/15 as private.
+ * Consul looks for a private one, and exits on an engine whose networks are in 198.18.0.0/15, as
+ * are those of the engine that {@code docker/setup} starts.
  */
 final class ConsulAddress {
   private static final Pattern IMAGE = Pattern.compile("(.*/)?consul([:@][^/]*)?");

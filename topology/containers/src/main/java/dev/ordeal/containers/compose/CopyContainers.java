@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -147,7 +148,12 @@ final class CopyContainers implements ContainerSet {
 
   /** The parts of the project that a run on this copy leaves out. */
   List<String> untested() {
-    return compose.untested();
+    return Stream.concat(
+            compose.untested().stream(),
+            plan.nodes().stream()
+                .filter(node -> compose.hasWatchdog(original(), node))
+                .map(node -> "the watchdog device of " + node))
+        .toList();
   }
 
   @Override

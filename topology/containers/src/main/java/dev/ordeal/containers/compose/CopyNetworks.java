@@ -63,7 +63,7 @@ final class CopyNetworks {
                 .formatted(network, subnet));
       }
     }
-    return OwnNetwork.createInternal(engine, name(id, network), labels);
+    return OwnNetwork.createInEnginePool(engine, name(id, network), labels);
   }
 
   Collection<OwnNetwork> all() {

@@ -1,8 +1,8 @@
 package dev.ordeal.containers.compose;
 
 import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.Network.Ipam;
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.ComposePlan;
@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -82,15 +81,7 @@ record CopyResources(ContainerEngine engine, ComposePlan compose, JsonNode model
   public Map<String, List<String>> networks() {
     Map<String, List<String>> subnets = new TreeMap<>();
     for (var network : engine.client().listNetworksCmd().exec()) {
-      Ipam ipam = network.getIpam();
-      List<Ipam.Config> ranges = ipam == null ? null : ipam.getConfig();
-      subnets.put(
-          network.getName(),
-          Stream.ofNullable(ranges)
-              .flatMap(List::stream)
-              .flatMap(range -> Stream.ofNullable(range.getSubnet()))
-              .filter(subnet -> subnet.indexOf('.') > 0)
-              .toList());
+      subnets.put(network.getName(), OwnNetwork.subnets(network).toList());
     }
     return subnets;
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.containers.engine;
 
+import com.github.dockerjava.api.command.CreateNetworkCmd;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Network.Ipam;
@@ -12,12 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.testcontainers.containers.Network;
 
 /** An environment's network, on a subnet that overlaps no other. */
 public final class OwnNetwork implements Network {
   private static final Logger LOG = Logger.getLogger(OwnNetwork.class.getName());
   private static final int FORBIDDEN = 403;
+  private static final int MOST_RACES = 10;
   private static final Set<String> MISCOUNTED = ConcurrentHashMap.newKeySet();
 
   private final ContainerEngine engine;
@@ -54,6 +57,52 @@ public final class OwnNetwork implements Network {
   }
 
   /**
+   * An internal network on the subnet that the engine would give a network of Compose, so that
+   * rules for such addresses apply. Only a subnet that was asked for allows fixed addresses, so a
+   * temporary network finds it first; another process may take it in between.
+   *
+   * @throws EnvironmentFailed when the engine has no free subnet
+   */
+  public static OwnNetwork createInEnginePool(
+      ContainerEngine engine, String name, Map<String, String> labels) {
+    for (int races = 0; ; races++) {
+      Ipv4Range range = nextInPool(engine, name, labels);
+      try {
+        String id = create(engine, name, labels, range.toString(), range.address(1), true);
+        return new OwnNetwork(engine, name, id, range);
+      } catch (DockerException e) {
+        if (races == MOST_RACES) {
+          throw notCreated(range.toString(), e);
+        }
+      }
+    }
+  }
+
+  private static Ipv4Range nextInPool(
+      ContainerEngine engine, String name, Map<String, String> labels) {
+    try {
+      String id = bridge(engine, name, labels, true).exec().getId();
+      try {
+        return subnets(engine.client().inspectNetworkCmd().withNetworkId(id).exec())
+            .findFirst()
+            .map(Ipv4Range::parse)
+            .orElseThrow(() -> new EnvironmentFailed("the engine gives networks no IPv4 subnet"));
+      } finally {
+        engine.client().removeNetworkCmd(id).exec();
+      }
+    } catch (DockerException e) {
+      throw notCreated("a subnet of the engine's choice", e);
+    }
+  }
+
+  private static EnvironmentFailed notCreated(String where, DockerException cause) {
+    return new EnvironmentFailed(
+        "could not create a network on %s: %s; run `ordeal doctor` to check the container engine"
+            .formatted(where, cause.getMessage()),
+        cause);
+  }
+
+  /**
    * An internal network on a range that is given.
    *
    * @throws EnvironmentFailed when the range overlaps another network's
@@ -75,13 +124,7 @@ public final class OwnNetwork implements Network {
       String id = create(engine, name, labels, range.toString(), range.address(1), true);
       return new OwnNetwork(engine, name, id, range);
     } catch (DockerException e) {
-      throw new EnvironmentFailed(
-          "could not create a network on "
-              + range
-              + ": "
-              + e.getMessage()
-              + "; run `ordeal doctor` to check the container engine",
-          e);
+      throw notCreated(range.toString(), e);
     }
   }
 
@@ -115,6 +158,14 @@ public final class OwnNetwork implements Network {
       String subnet,
       String gateway,
       boolean internal) {
+    return bridge(engine, name, labels, internal)
+        .withIpam(new Ipam().withConfig(new Ipam.Config().withSubnet(subnet).withGateway(gateway)))
+        .exec()
+        .getId();
+  }
+
+  private static CreateNetworkCmd bridge(
+      ContainerEngine engine, String name, Map<String, String> labels, boolean internal) {
     return engine
         .client()
         .createNetworkCmd()
@@ -122,24 +173,20 @@ public final class OwnNetwork implements Network {
         .withDriver("bridge")
         .withCheckDuplicate(true)
         .withLabels(labels)
-        .withIpam(new Ipam().withConfig(new Ipam.Config().withSubnet(subnet).withGateway(gateway)))
-        .withInternal(internal)
-        .exec()
-        .getId();
+        .withInternal(internal);
   }
 
   private static List<String> taken(ContainerEngine engine) {
-    List<String> taken = new ArrayList<>();
-    for (var network : engine.client().listNetworksCmd().exec()) {
-      if (network.getIpam() != null && network.getIpam().getConfig() != null) {
-        for (Ipam.Config config : network.getIpam().getConfig()) {
-          if (config.getSubnet() != null && config.getSubnet().indexOf('.') > 0) {
-            taken.add(config.getSubnet());
-          }
-        }
-      }
-    }
-    return taken;
+    return engine.client().listNetworksCmd().exec().stream().flatMap(OwnNetwork::subnets).toList();
+  }
+
+  /** The IPv4 subnets of {@code network}. */
+  public static Stream<String> subnets(com.github.dockerjava.api.model.Network network) {
+    return Stream.ofNullable(network.getIpam())
+        .flatMap(ipam -> Stream.ofNullable(ipam.getConfig()))
+        .flatMap(List::stream)
+        .flatMap(range -> Stream.ofNullable(range.getSubnet()))
+        .filter(subnet -> subnet.indexOf('.') > 0);
   }
 
   public String name() {

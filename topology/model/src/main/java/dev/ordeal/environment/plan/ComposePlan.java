@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -156,6 +157,22 @@ public record ComposePlan(
     } catch (ComposeFailed e) {
       throw new UnsupportedProject(file() + ": " + e.getMessage());
     }
+  }
+
+  /**
+   * Whether the service of {@code node} has a watchdog device. A copy never gets it, since it would
+   * reset the machine.
+   *
+   * @param model the project as Compose resolves it
+   */
+  public boolean hasWatchdog(JsonNode model, NodeName node) {
+    String name = Optional.ofNullable(members.get(node.value())).map(Member::service).orElse("");
+    JsonNode service = model.path("services").path(name);
+    // Older versions of Compose leave a device in its short form.
+    return Stream.of("devices", "volumes")
+        .flatMap(key -> service.path(key).valueStream())
+        .map(each -> each.isString() ? each : each.path("source"))
+        .anyMatch(source -> source.asString("").startsWith("/dev/watchdog"));
   }
 
   /** The project as Compose reads it. */
