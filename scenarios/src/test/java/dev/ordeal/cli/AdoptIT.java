@@ -76,6 +76,30 @@ class AdoptIT {
                 + " another file\n");
   }
 
+  @Test
+  void force_keeps_the_logins_and_the_disk_of_a_file_that_is_no_longer_valid() throws IOException {
+    String composeFile = copied("patroni-demo").toString();
+    String earlier =
+        """
+        compose:
+          file: [docker-compose.yml]
+          logins: { superuser: { user: admin, password: '%s' } }
+        nodes: [removed]
+        disk: 2GB
+        """;
+    Path environment =
+        Files.writeString(folder.resolve("environment.yaml"), earlier.formatted("x"));
+
+    assertThat(Called.with("adopt", composeFile, "--force").exitCode()).isZero();
+    assertThat(environment).content().contains("user: admin", "disk: 2GB", "patroni1");
+
+    Files.writeString(environment, earlier.formatted("${NOT_SET_ANYWHERE}"));
+    Called refused = Called.with("adopt", composeFile, "--force");
+
+    assertThat(refused.error()).contains("no variable `NOT_SET_ANYWHERE`");
+    assertThat(environment).hasContent(earlier.formatted("${NOT_SET_ANYWHERE}"));
+  }
+
   /** Tests without Compose use the stored models. */
   @ParameterizedTest
   @ValueSource(

@@ -24,6 +24,8 @@ import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.Scalars;
+import dev.ordeal.yaml.Shapes;
 import dev.ordeal.yaml.TextFile;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -223,10 +225,18 @@ public final class AdoptCommand extends Subcommand {
               + ": the file already exists; use --force to overwrite it, or --into to choose"
               + " another file");
     }
-    return earlier
-        .filter(plan -> plan.file().equals(project.file()))
-        .flatMap(_ -> text)
-        .flatMap(each -> LocatedYaml.read(target.toString(), each, ignored));
+    return text.flatMap(each -> LocatedYaml.read(target.toString(), each, ignored))
+        .filter(root -> describes(root, target, project));
+  }
+
+  /** A file that is no longer valid, or lacks a variable in this shell, still has its settings. */
+  private static boolean describes(LocatedNode environment, Path file, ComposeProject project) {
+    return environment
+        .at("compose.file")
+        .flatMap(names -> Shapes.oneOrMore("files", Scalars.TEXT).read(names, new Problems()))
+        .flatMap(names -> names.stream().findFirst())
+        .map(name -> file.toAbsolutePath().resolveSibling(name).normalize())
+        .equals(Optional.of(project.file().toAbsolutePath().normalize()));
   }
 
   /**
