@@ -31,7 +31,7 @@ final class PatchFile {
   private static final String HEADER =
       """
       # Keep this file private: it has the whole text of your files, with their passwords.
-      # It changes a file only if that is as it was assessed. Apply it with:
+      # It is refused for a file whose lines have changed since the assessment. Apply it with:
       #   %s
       # or with `git apply -p0` in the same folder.
       # A running cluster ignores `bootstrap.dcs`%s
