@@ -115,7 +115,10 @@ public final class ReportedCluster {
     List<UserFile> files = new ArrayList<>(given);
     others.forEach(member -> files.add(file(member, local.stream().findFirst())));
     files.add(new UserFile(path(DYNAMIC), Secretless.text(dynamic), Kind.DYNAMIC));
-    check(files, problems);
+    files.getLast().patroni().ifPresent(each -> each.checkFailsOver(problems));
+    if (problems.isEmpty()) {
+      check(files, problems);
+    }
     return files;
   }
 
