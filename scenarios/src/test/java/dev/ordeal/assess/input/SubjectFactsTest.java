@@ -3,6 +3,7 @@ package dev.ordeal.assess.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.cli.options.FactOptions;
+import dev.ordeal.environment.configuration.ProxyModel;
 import dev.ordeal.environment.plan.Versions;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
@@ -52,6 +53,33 @@ class SubjectFactsTest {
             "--proxies",
             "--data-checksums",
             "--pooler");
+  }
+
+  @Test
+  void the_copy_keeps_a_wrong_port_that_only_the_file_of_a_further_node_shows() throws IOException {
+    String node = "{scope: shop, name: %1$s, restapi: {connect_address: '%1$s:8008'}}";
+    List<UserFile> files =
+        List.of(
+            file("show.yml", "ttl: 30"),
+            file("a.yml", node.formatted("a")),
+            file("b.yml", node.formatted("b")),
+            file(
+                "haproxy.cfg",
+                """
+                listen rw
+                  option httpchk /primary
+                  server a a:5432 check port 8008
+                  server b b:5432 check port 8080
+                """));
+
+    Subject subject =
+        Subject.ofConfiguration(files, stated(), folder, problems)
+            .orElseThrow(() -> new AssertionError(problems.inOrder()));
+
+    ProxyModel proxy = subject.plan().route().proxies().getFirst().imported().orElseThrow().model();
+    assertThat(proxy.writes().servers())
+        .extracting(ProxyModel.Server::check)
+        .containsExactly(ProxyModel.Check.AGENT, ProxyModel.Check.MISDIRECTED);
   }
 
   @Test
