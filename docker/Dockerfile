@@ -143,8 +143,8 @@ RUN python3 -m zipfile -e "/tmp/patroni-${PATRONI}-py3-none-any.whl" /usr/lib/py
     done \
     && echo "patroni=${PATRONI}" >>/etc/ordeal/versions
 
-# All nodes start from one data directory and so share a system identifier: one is elected, and the
-# others stream from it immediately, without a base backup.
+# All nodes start from one data directory, with the system identifier of their environment: one is
+# elected, and the others stream from it immediately, without a base backup.
 COPY postgres/make-template /usr/local/lib/ordeal/make-template
 COPY .secrets /etc/ordeal/passwords
 RUN chown postgres:postgres /etc/ordeal/passwords \
@@ -154,7 +154,7 @@ RUN chown postgres:postgres /etc/ordeal/passwords \
 
 COPY --from=slow-fsync /libslowfsync.so /usr/lib/ordeal/libslowfsync.so
 COPY postgres/node postgres/start-agent postgres/start-pooler postgres/wal-archive postgres/agent-pid postgres/server-pid \
-    postgres/load-data postgres/background-work postgres/skip-stale-pid /usr/local/bin/
+    postgres/load-data postgres/background-work postgres/skip-stale-pid postgres/set-identifier /usr/local/bin/
 
 # /usr/local/bin/agent is the agent to run. An image with another agent starts with `FROM postgres AS
 # …`, copies the agent in and changes this link.

@@ -22,12 +22,14 @@ import dev.ordeal.live.security.Secrets;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.World;
 import dev.ordeal.yaml.Scalars;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The containers of one environment with their network and volumes. */
 public final class EnvironmentContainers implements ContainerSet {
@@ -82,7 +84,7 @@ public final class EnvironmentContainers implements ContainerSet {
       members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id));
     }
     for (NodeName node : plan.nodes()) {
-      members.put(node, store.node(nodePlan(plan, node)).on(engine, network, id));
+      members.put(node, store.node(nodePlan(plan, node, id)).on(engine, network, id));
     }
     members.forEach((name, member) -> volumes.disk(name).ifPresent(member::useDisk));
   }
@@ -134,12 +136,16 @@ public final class EnvironmentContainers implements ContainerSet {
     return proxy.options().isolated() ? usual.with(Privileges.ISOLATED).withUser("root") : usual;
   }
 
-  private MemberContainerPlan nodePlan(EnvironmentPlan plan, NodeName node) {
+  private MemberContainerPlan nodePlan(EnvironmentPlan plan, NodeName node, String id) {
     Map<String, String> environment = new LinkedHashMap<>();
     environment.put(
         "PATRONI_CONFIGURATION",
         PatroniConfiguration.of(
             plan, node, addresses.subnet(), secrets.map(store::agentLogin).orElse(Map.of())));
+    long hash =
+        UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+    // SQL shows it as a signed number, and pg_controldata as an unsigned one.
+    environment.put("ORDEAL_SYSTEM_IDENTIFIER", Long.toString(hash >>> 1));
     if (plan.skewableClocks()) {
       environment.put("ORDEAL_SKEWABLE", "1");
     }
