@@ -53,6 +53,12 @@ record HostTarget(ExistingPlan cluster, Path file, DrillCommands commands) imple
               + ":1:1: `power-off` and `isolate` can take the store's quorum away; list its members"
               + " in `existing.store-health`, or write [] if none runs on these hosts");
     }
+    // The check of health explains names that do not resolve, and refuses the drill.
+    if (faults.contains(DrillFault.SWITCHOVER) && UnresolvedNames.of(cluster.members()).isEmpty()) {
+      cluster.members().values().stream()
+          .flatMap(member -> member.restApi().stream())
+          .forEach(url -> new PatroniApi(url).requireAccess(PatroniApi.login()));
+    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
 import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EffectiveSettings.AgentTimes;
 import dev.ordeal.live.network.ClientTls;
+import dev.ordeal.live.network.Credentials;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.network.HttpService;
 import dev.ordeal.live.probes.AgentTimesProbe;
@@ -22,8 +23,11 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -135,10 +139,15 @@ public record PatroniApi(String url) {
     }
   }
 
-  /** The limit of each read alone would not end an answer that goes on arriving. */
   private HttpService.Response response(String path) throws IOException {
     HttpService service = service();
-    var request = new FutureTask<>(() -> service.get(path, LIMIT));
+    return inTime(() -> service.get(path, LIMIT));
+  }
+
+  /** The limit of each read alone would not end an answer that goes on arriving. */
+  private static HttpService.Response inTime(Callable<HttpService.Response> call)
+      throws IOException {
+    var request = new FutureTask<>(call);
     Thread.ofVirtual().start(request);
     try {
       return request.get(2 * LIMIT.toSeconds(), TimeUnit.SECONDS);
@@ -151,6 +160,39 @@ public record PatroniApi(String url) {
       throw new IOException("interrupted", e);
     } finally {
       request.cancel(true);
+    }
+  }
+
+  /**
+   * Checks that the agent would accept a switchover. It checks the login before it rejects this
+   * empty request, which changes nothing.
+   *
+   * @throws UnsupportedProject if it refuses this client, or does not answer
+   */
+  void requireAccess(Optional<ApiLogin> login) {
+    Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
+    login.ifPresent(each ->
+        headers.put("Authorization", new Credentials(each.user(), each.password()).basic()));
+    HttpService service = service();
+    int status;
+    try {
+      status = inTime(() -> service.send("POST", "/switchover", headers, "{}", LIMIT)).status();
+    } catch (IOException e) {
+      throw new UnsupportedProject(
+          "could not check the login at %s: %s".formatted(url, e.getMessage()));
+    }
+    if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+      throw new UnsupportedProject(
+          (login.isEmpty()
+                      ? "%s requires a login for a switchover; set"
+                      : "%s refuses the login; check")
+                  .formatted(url)
+              + " PATRONI_CTL_USERNAME and PATRONI_CTL_PASSWORD");
+    }
+    if (status == HttpURLConnection.HTTP_FORBIDDEN) {
+      throw new UnsupportedProject(
+          url
+              + " refuses a switchover from this client; check `restapi.allowlist`, and PATRONI_CTL_CERTFILE");
     }
   }
 

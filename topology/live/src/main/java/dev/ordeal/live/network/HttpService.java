@@ -111,9 +111,16 @@ public final class HttpService {
   /** The same for a PUT request. */
   public Response put(String path, Map<String, String> headers, String body, Duration limit)
       throws IOException {
+    return send("PUT", path, headers, body, limit);
+  }
+
+  /** The same for any request with a body. */
+  public Response send(
+      String method, String path, Map<String, String> headers, String body, Duration limit)
+      throws IOException {
     HttpURLConnection connection = connection(path, limit);
     headers.forEach(connection::setRequestProperty);
-    connection.setRequestMethod("PUT");
+    connection.setRequestMethod(method);
     connection.setDoOutput(true);
     try (OutputStream out = connection.getOutputStream()) {
       out.write(body.getBytes(StandardCharsets.UTF_8));

@@ -1,10 +1,14 @@
 package dev.ordeal.live.existing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.drill.DrillTarget;
+import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
 import dev.ordeal.environment.plan.DatabaseUrl;
+import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -101,6 +105,42 @@ class RunningClusterTest {
               Optional.empty(),
               Optional.of(new OwnTables.Place(List.of("db1:5432"), "shop", "app")));
     }
+  }
+
+  @Test
+  void a_switchover_is_planned_only_if_every_agent_accepts_the_client() throws IOException {
+    String accepting = serve(400, "");
+    requireChecks(DrillFault.SWITCHOVER, accepting, accepting);
+    String locked = serve(401, "no auth header received");
+    requireChecks(DrillFault.STOP, accepting, locked);
+    assertThatThrownBy(() -> requireChecks(DrillFault.SWITCHOVER, accepting, locked))
+        .hasMessageStartingWith(locked)
+        .hasMessageEndingWith("PATRONI_CTL_USERNAME and PATRONI_CTL_PASSWORD");
+    assertThatThrownBy(
+            () -> new PatroniApi(locked).requireAccess(Optional.of(new ApiLogin("me", "secret"))))
+        .hasMessageContaining("refuses the login")
+        .hasMessageNotContaining("secret");
+    assertThatThrownBy(() -> requireChecks(DrillFault.SWITCHOVER, serve(403, ""), accepting))
+        .hasMessageContaining("restapi.allowlist");
+  }
+
+  @TempDir private Path files;
+
+  private void requireChecks(DrillFault fault, String first, String second) throws IOException {
+    String environment =
+        """
+        existing:
+          cluster: shop
+          system-identifier: "1"
+          writes: postgresql://app@127.0.0.1:1/shop
+          members:
+            db1: { postgresql: "127.0.0.1:1", rest-api: "%s" }
+            db2: { postgresql: "127.0.0.1:2", rest-api: "%s" }
+          faults: { switchover: on, stop: systemd }
+        """;
+    DrillTarget.read(
+            Files.writeString(files.resolve("shop.yaml"), environment.formatted(first, second)))
+        .requireChecks(List.of(fault));
   }
 
   private String serve(int status, String body) throws IOException {

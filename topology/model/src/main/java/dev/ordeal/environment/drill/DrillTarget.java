@@ -51,7 +51,8 @@ public interface DrillTarget {
   SequencedMap<String, String> facts();
 
   /**
-   * @throws UnsupportedProject if the file lacks something that the checks before these faults need
+   * @throws UnsupportedProject if the file lacks something that the checks before these faults
+   *     need, or the cluster would refuse to cause them
    */
   void requireChecks(List<DrillFault> faults);
 
