@@ -5,8 +5,8 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -37,13 +37,25 @@ public final class RecoveryParameters {
           "recovery_target_xid",
           "promote_trigger_file");
 
-  private static final List<String> TARGETS =
-      List.of(
+  /**
+   * The values with which a replica follows the latest timeline to its end. They are PostgreSQL's
+   * defaults, and a running server can neither change them nor have them removed from its files.
+   */
+  public static final Map<String, String> WITHOUT_TARGET =
+      Map.of(
           "recovery_target",
+          "",
           "recovery_target_lsn",
+          "",
           "recovery_target_name",
+          "",
           "recovery_target_time",
-          "recovery_target_xid");
+          "",
+          "recovery_target_timeline",
+          "latest",
+          "recovery_target_xid",
+          "");
+
   private static final Pattern NAME = Pattern.compile("\\s*([A-Za-z_]+)\\s*=?.*");
 
   private RecoveryParameters() {}
@@ -74,8 +86,7 @@ public final class RecoveryParameters {
       String database,
       int majorVersion) {
     SortedMap<String, String> parameters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    parameters.put("recovery_target_timeline", "latest");
-    TARGETS.forEach(target -> parameters.put(target, ""));
+
     parameters.putAll(settings.postgresql().recoveryParameters());
     parameters.put(
         "primary_conninfo",

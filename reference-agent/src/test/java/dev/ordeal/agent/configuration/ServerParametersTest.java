@@ -205,10 +205,7 @@ class ServerParametersTest {
                 + " keepalives_count=2 tcp_user_timeout=15000 sslnegotiation=direct"
                 + " sslrootcert='/tls/my ca.pem'")
         .containsEntry("primary_slot_name", "node1")
-        .containsEntry("recovery_target_timeline", "latest")
-        .containsEntry("recovery_target", "")
-        .containsEntry("recovery_target_xid", "")
-        .hasSize(8);
+        .hasSize(2);
   }
 
   @Test

@@ -58,6 +58,12 @@ public final class ConfigurationFiles implements ConfigurationWriter {
       SortedMap<String, String> values = wanted(dynamic, synchronousNames);
       if (replica) {
         values.putAll(recovery(dynamic, upstream));
+        // Only where needed: without them after a promotion, each reload would report errors.
+        RecoveryParameters.WITHOUT_TARGET.forEach((name, value) -> {
+          if (IncludedFiles.set(included(), name)) {
+            values.put(name, value);
+          }
+        });
       }
       boolean changed = writeMain(values);
       changed |= writeRules(settings.hostRules(), dynamic.postgresql().hba());
@@ -219,10 +225,13 @@ public final class ConfigurationFiles implements ConfigurationWriter {
         majorVersion());
   }
 
+  private Path included() {
+    return folder.custom().map(folder.main()::resolveSibling).orElse(folder.base());
+  }
+
   private boolean isConfigured(DynamicSettings dynamic, String name) {
-    Path included = folder.custom().map(folder.main()::resolveSibling).orElse(folder.base());
     return dynamic.postgresql().parameters().keySet().stream().anyMatch(name::equalsIgnoreCase)
-        || IncludedFiles.set(included, name)
+        || IncludedFiles.set(included(), name)
         || IncludedFiles.set(directory.resolve("postgresql.auto.conf"), name);
   }
 

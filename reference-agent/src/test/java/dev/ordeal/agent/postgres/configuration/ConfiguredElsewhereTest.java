@@ -174,6 +174,21 @@ final class ConfiguredElsewhereTest {
     }
   }
 
+  /** PostgreSQL reports "contains errors" at each reload after such a line has been removed. */
+  @Test
+  void a_standby_sets_a_recovery_target_only_to_override_one() throws IOException {
+    Files.writeString(
+        configurationFolder.resolve("main.conf"),
+        "#recovery_target = ''\ninclude_if_exists 'restore.conf'\n");
+    assertThat(ofStandby()).doesNotContain("recovery_target");
+    Files.writeString(
+        configurationFolder.resolve("restore.conf"),
+        "recovery_target_time = '2026-01-01'\nrecovery_target_timeline = 3\n");
+    assertThat(ofStandby())
+        .contains("recovery_target_time = ''", "recovery_target_timeline = 'latest'")
+        .doesNotContain("recovery_target_xid");
+  }
+
   private String ofStandby() throws IOException {
     Path main = configurationFolder.resolve("main.conf");
     new ConfigurationFiles(
