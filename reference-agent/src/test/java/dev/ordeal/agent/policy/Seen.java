@@ -119,6 +119,7 @@ public final class Seen {
   private Server.DataDirectory data = Server.DataDirectory.VALID;
   private Optional<Role> role = Optional.of(Role.REPLICA);
   private int timeline = 1;
+  private List<HistoryLine> ancestors = List.of();
   private Lsn position = new Lsn(1000);
   private Optional<Upstream> upstream =
       Optional.of(new Upstream("node2", "node2", 5432, Optional.of("node1")));
@@ -368,6 +369,11 @@ public final class Seen {
 
   public Seen timeline(int id) {
     timeline = id;
+    return this;
+  }
+
+  public Seen ancestors(HistoryLine... lines) {
+    ancestors = List.of(lines);
     return this;
   }
 
@@ -787,7 +793,8 @@ public final class Seen {
                 Optional.of(timeline),
                 Optional.of(position).filter(_ -> positionKnown),
                 Optional.of(position).filter(_ -> positionKnown),
-                Optional.of(position)),
+                Optional.of(position),
+                ancestors),
             new Server.Replication(
                 upstream,
                 role.filter(Role.REPLICA::equals).isPresent(),

@@ -181,9 +181,13 @@ public final class Votes {
     }
     int order = candidate.timeline().get().compareTo(voter.timeline().get());
     if (order > 0) {
-      return voter.unreplayedWal()
-          ? isNotAhead && isCurrent(seen, candidate.timeline())
-          : isOfLeader(seen, candidate.timeline());
+      boolean isClaimed =
+          voter.unreplayedWal()
+              ? isNotAhead && isCurrent(seen, candidate.timeline())
+              : isOfLeader(seen, candidate.timeline());
+      // Only the candidate itself knows where its timeline began.
+      return isClaimed
+          && !(candidate.name().equals(seen.me()) && ManualPromotion.mayLackWalOf(seen, voter));
     }
     return isNotAhead && (order == 0 || ManualPromotion.isOn(seen, voter.timeline()));
   }

@@ -38,12 +38,22 @@ public record Server(
    *     while the end of its WAL is unknown; while it is down, the end of its last checkpoint
    * @param received by a replica, also before its last start
    * @param replayed by a replica
+   * @param ancestors where the earlier timelines of a running replica ended; none if unknown
    */
   public record Wal(
       Optional<Integer> timeline,
       Optional<Lsn> position,
       Optional<Lsn> received,
-      Optional<Lsn> replayed) {}
+      Optional<Lsn> replayed,
+      List<HistoryLine> ancestors) {
+    public Wal(
+        Optional<Integer> timeline,
+        Optional<Lsn> position,
+        Optional<Lsn> received,
+        Optional<Lsn> replayed) {
+      this(timeline, position, received, replayed, List.of());
+    }
+  }
 
   /**
    * Where its WAL comes from and goes to.

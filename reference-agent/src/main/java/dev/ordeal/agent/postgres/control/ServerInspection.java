@@ -1,10 +1,13 @@
 package dev.ordeal.agent.postgres.control;
 
+import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.postgres.connection.ServerAnswer;
 import dev.ordeal.agent.postgres.storage.ControlData;
+import dev.ordeal.names.Role;
 import dev.ordeal.world.Moment;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +102,11 @@ public final class ServerInspection {
                   parts.directory().hasStandbySignal(),
                   parts.directory().isDiskFull()),
               new Server.Wal(
-                  answer.timeline(), answer.position(), answer.received(), answer.replayed()),
+                  answer.timeline(),
+                  answer.position(),
+                  answer.received(),
+                  answer.replayed(),
+                  ancestors(answer)),
               new Server.Replication(
                   parts.configuration().upstream(),
                   answer.streaming(),
@@ -114,6 +121,16 @@ public final class ServerInspection {
         parts.state().rejected(parts.world().monotonic());
       }
       return Optional.empty();
+    }
+  }
+
+  private List<HistoryLine> ancestors(ServerAnswer answer) {
+    try {
+      return answer.role() == Role.REPLICA && answer.timeline().isPresent()
+          ? parts.directory().timelineFiles().history(answer.timeline().get())
+          : List.of();
+    } catch (IOException _) {
+      return List.of();
     }
   }
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
+import dev.ordeal.agent.policy.model.ClusterRecord;
+import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
+import dev.ordeal.names.Lsn;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -48,7 +51,9 @@ class ManualPromotionTest {
 
   @Test
   void a_server_promoted_by_its_agent_takes_the_key_back() {
-    takesTheKey(primary(SynchronousMode.QUORUM, 2, "node1", "node3"));
+    takesTheKey(
+        primary(SynchronousMode.QUORUM, 2, "node1", "node3")
+            .record(ClusterRecord.after(Seen.leader().now())));
     takesTheKey(primary(SynchronousMode.QUORUM, 3, "node3").sync("node1", Set.of("node3"), 1));
   }
 
@@ -64,7 +69,13 @@ class ManualPromotionTest {
             .mode(SynchronousMode.QUORUM, false, 1)
             .sync("node2", Set.of("node1", "node3"), 1);
     assertThat(byHand.answers("node3", false, 1000).decision().isNothing()).isTrue();
-    assertThat(byHand.claimed(3, 0).decision().actions()).startsWith(new Action.TakeLeaderKey());
+    assertThat(byHand.claimed(3, 0).decision().isNothing()).as("another node's claim").isTrue();
+    assertThat(
+            byHand
+                .history(new HistoryLine(2, new Lsn(500), "", Optional.empty(), Optional.empty()))
+                .decision()
+                .actions())
+        .startsWith(new Action.TakeLeaderKey());
   }
 
   /** For instance a switchover to a node that was just promoted manually. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.agent.policy.Seen;
 import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.ClusterRecord;
+import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.SynchronousMode;
+import dev.ordeal.names.Lsn;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -112,7 +114,36 @@ class VotesTest {
     return election(unreplayedWal)
         .published("node3", Map.of("replay_lsn", 1000, "receive_lsn", 1000))
         .timeline(2)
+        .ancestors(endOfTimeline1(1000))
         .at(2000);
+  }
+
+  private static HistoryLine endOfTimeline1(long at) {
+    return new HistoryLine(1, new Lsn(at), "", Optional.empty(), Optional.empty());
+  }
+
+  @Test
+  void
+      a_claimed_timeline_that_begins_before_the_voters_wal_ends_counts_only_if_a_leader_began_it() {
+    Seen seen = onTimeline2(false).ancestors(endOfTimeline1(900)).claimed(2, 10);
+    assertThat(Votes.objection(seen.now())).isPresent();
+    assertThat(Votes.objection(seen.history(endOfTimeline1(1000)).now()))
+        .as("the leader began another one with this number")
+        .isPresent();
+    assertThat(Votes.objection(seen.history(endOfTimeline1(900)).now())).isEmpty();
+  }
+
+  @Test
+  void a_primary_on_a_timeline_that_another_node_has_claimed_does_not_take_the_key() {
+    Seen seen =
+        Seen.replica()
+            .primary()
+            .noLeader()
+            .mode(SynchronousMode.QUORUM, false, 1)
+            .sync("node2", Set.of("node1", "node3"), 1)
+            .timeline(2)
+            .claimed(2, 10);
+    assertThat(seen.decision().reason()).contains("promoted manually");
   }
 
   private static Seen afterBothClaims(Seen seen) {

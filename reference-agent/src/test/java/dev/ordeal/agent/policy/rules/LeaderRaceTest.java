@@ -262,6 +262,7 @@ class LeaderRaceTest {
             .mode(SynchronousMode.QUORUM, false, 1)
             .sync("node2", Set.of("node1", "node3"), 1)
             .claimed(2, 0)
+            .history(new HistoryLine(1, new Lsn(500), "", Optional.empty(), Optional.empty()))
             .timeline(2)
             .at(1000)
             .answers("node3", false, 2000);
