@@ -15,6 +15,9 @@ import java.util.Optional;
  *     are one span
  */
 public record Leaders(List<Event.LeaderKeyChanged> changes, List<Span> spans) {
+  /** How long a report of failsafe mode is valid. */
+  private static final long FAILSAFE_REPORT_NS = 1_000_000_000;
+
   public Leaders {
     changes = List.copyOf(changes);
     spans = List.copyOf(spans);
@@ -39,6 +42,26 @@ public record Leaders(List<Event.LeaderKeyChanged> changes, List<Span> spans) {
       spans.add(new Span(holder.get(), since, Math.max(since, endNs)));
     }
     return new Leaders(changes, spans);
+  }
+
+  /**
+   * The same with the time for which a holder went on leading in failsafe mode after its key had
+   * expired, which ends when a node takes the key.
+   */
+  public Leaders withFailsafe(Evidence evidence) {
+    List<Event.FailsafeSample> samples = evidence.list(Event.FailsafeSample.class);
+    List<Span> terms = new ArrayList<>();
+    for (int i = 0; i < spans.size(); i++) {
+      Span held = spans.get(i);
+      long takenNs = i + 1 < spans.size() ? spans.get(i + 1).fromNs() : Long.MAX_VALUE;
+      long untilNs =
+          samples.stream()
+              .filter(sample -> sample.node().equals(held.node()) && sample.atNs() < takenNs)
+              .mapToLong(sample -> Math.min(sample.atNs() + FAILSAFE_REPORT_NS, takenNs))
+              .reduce(held.toNs(), Math::max);
+      terms.add(new Span(held.node(), held.fromNs(), untilNs));
+    }
+    return new Leaders(changes, terms);
   }
 
   /** Whether {@code node} held the key at some instant from {@code fromNs} to {@code toNs}. */

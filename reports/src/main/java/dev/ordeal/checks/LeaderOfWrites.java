@@ -1,5 +1,6 @@
 package dev.ordeal.checks;
 
+import dev.ordeal.analysis.Leaders;
 import dev.ordeal.analysis.Readings;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
@@ -31,21 +32,22 @@ interface LeaderOfWrites {
 
   static LeaderOfWrites of(Run run) {
     return switch (LeaderSource.of(run.evidence())) {
-      case STORE -> (node, write) -> byKey(run, node, write);
+      case STORE -> {
+        Leaders leaders = run.leaders().withFailsafe(run.evidence());
+        yield (node, write) -> byKey(leaders, node, write);
+      }
       case AGENTS -> byAgents(run);
       case SERVERS -> byTimelines(run);
     };
   }
 
-  private static Answer byKey(Run run, String node, ClientOperation write) {
+  private static Answer byKey(Leaders leaders, String node, ClientOperation write) {
     long from = write.sentNs() - USUAL_WATCH_DELAY_NS;
     long to = write.atNs() + USUAL_WATCH_DELAY_NS;
-    if (run.leaders().held(node, from, to)) {
+    if (leaders.held(node, from, to)) {
       return Answer.YES;
     }
-    return run.leaders().mayHaveHeld(node, from, to, LONGEST_WATCH_DELAY_NS)
-        ? Answer.UNKNOWN
-        : Answer.NO;
+    return leaders.mayHaveHeld(node, from, to, LONGEST_WATCH_DELAY_NS) ? Answer.UNKNOWN : Answer.NO;
   }
 
   /**

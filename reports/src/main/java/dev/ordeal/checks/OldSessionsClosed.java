@@ -42,7 +42,7 @@ public record OldSessionsClosed(Duration within) implements Check {
     int affected = 0;
     int excused = 0;
     long slowest = 0;
-    for (Leaders.Handover handover : run.leaders().handovers()) {
+    for (Leaders.Handover handover : run.leaders().withFailsafe(run.evidence()).handovers()) {
       String node = handover.from().node();
       long lost = handover.from().toNs();
       for (LongSession session : sessions) {

@@ -1,5 +1,6 @@
 package dev.ordeal.checks;
 
+import dev.ordeal.analysis.Leaders;
 import dev.ordeal.analysis.Readings;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Event;
@@ -66,6 +67,7 @@ public record ReadsMisrouted(long atMost, boolean primaryAllowed) implements Che
     List<Event.ClientOperation> misrouted = new ArrayList<>();
     List<Event.ClientOperation> doubtful = new ArrayList<>();
     long unknown = 0;
+    Leaders leaders = run.leaders().withFailsafe(evidence);
     for (var read : reads) {
       if (read.servedBy().isEmpty()) {
         unknown++;
@@ -73,7 +75,7 @@ public record ReadsMisrouted(long atMost, boolean primaryAllowed) implements Che
       }
       String node = read.servedBy().get();
       Health asReplica = health(run, agents, read, node);
-      switch (primaryAllowed ? orLeader(asReplica, run, read, node) : asReplica) {
+      switch (primaryAllowed ? orLeader(asReplica, run, leaders, read, node) : asReplica) {
         case HEALTHY -> {}
         case UNHEALTHY -> misrouted.add(read);
         case UNKNOWN -> doubtful.add(read);
@@ -112,13 +114,13 @@ public record ReadsMisrouted(long atMost, boolean primaryAllowed) implements Che
   }
 
   private static Health orLeader(
-      Health asReplica, Run run, Event.ClientOperation read, String node) {
-    if (asReplica == Health.HEALTHY || run.leaders().held(node, read.sentNs(), read.atNs())) {
+      Health asReplica, Run run, Leaders leaders, Event.ClientOperation read, String node) {
+    if (asReplica == Health.HEALTHY || leaders.held(node, read.sentNs(), read.atNs())) {
       return Health.HEALTHY;
     }
     boolean mayHaveLed =
         !run.silences().isWatched(read.sentNs(), read.atNs())
-            || run.leaders().mayHaveHeld(node, read.sentNs(), read.atNs(), LONGEST_WATCH_DELAY_NS);
+            || leaders.mayHaveHeld(node, read.sentNs(), read.atNs(), LONGEST_WATCH_DELAY_NS);
     return mayHaveLed ? Health.UNKNOWN : asReplica;
   }
 

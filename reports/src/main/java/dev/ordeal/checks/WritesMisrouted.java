@@ -11,7 +11,8 @@ import java.util.Optional;
 /**
  * Holds if of the writes that were acknowledged through the proxy's primary port, at most {@code
  * atMost} were served by a node that did not hold the leader key at any instant between their
- * sending and their answer, plus or minus 100 ms for the delay of the watch.
+ * sending and their answer, plus or minus 100 ms for the delay of the watch. A leader in failsafe
+ * mode counts as the holder while the key is free.
  *
  * <p>Writes that the port sent to a standby also count, but only before the first fault and the
  * first change of leader: after those, a correct proxy does so too until its next check. Where the

@@ -184,6 +184,9 @@ public sealed interface Event {
       long atNs, String node, Optional<String> obstacle, Optional<Double> timeout)
       implements Event {}
 
+  /** Accompanies an {@link AgentSample} of the same instant whose agent is in failsafe mode. */
+  record FailsafeSample(long atNs, String node) implements Event {}
+
   /**
    * The leader key in the store became {@code leader}; empty if the key was deleted or expired.
    *

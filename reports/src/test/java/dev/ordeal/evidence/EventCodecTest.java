@@ -39,6 +39,7 @@ class EventCodecTest {
               Optional.empty()),
           new Event.FastFailoverSample(
               7, "node1", Optional.of("synchronous_mode is off"), Optional.of(0.4)),
+          new Event.FailsafeSample(7, "node1"),
           new Event.LeaderKeyChanged(8, Optional.of("node1"), 12),
           new Event.StoreProbe(9, 8, "etcd1", Reach.SILENT),
           new Event.ProxySample(10, "proxy1", "primary", "node1", true, 3, 44),

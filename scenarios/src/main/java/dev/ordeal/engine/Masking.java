@@ -123,6 +123,7 @@ final class Masking {
           Event.CommitProbe _,
           Event.AgentSample _,
           Event.FastFailoverSample _,
+          Event.FailsafeSample _,
           Event.AddressSample _,
           Event.RecoverySample _,
           Event.ElectionSample _,

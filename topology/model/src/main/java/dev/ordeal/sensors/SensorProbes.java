@@ -8,6 +8,7 @@ import dev.ordeal.evidence.Recorder;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -77,13 +78,16 @@ record SensorProbes(Probes probes, Recorder clock, Duration silence) {
       view.fastFailover()
           .filter(feature -> feature.timeout().orElse(0.0) < SHORT_TIMEOUT_SECONDS)
           .ifPresent(_ -> onShortTimeout.run());
-      return view.fastFailover()
-          .map(feature ->
-              List.<Event>of(
-                  sample,
+      List<Event> events = new ArrayList<>(List.of(sample));
+      view.fastFailover()
+          .ifPresent(feature ->
+              events.add(
                   new Event.FastFailoverSample(
-                      at, node.value(), feature.obstacle(), feature.timeout())))
-          .orElse(List.of(sample));
+                      at, node.value(), feature.obstacle(), feature.timeout())));
+      if (view.failsafeActive()) {
+        events.add(new Event.FailsafeSample(at, node.value()));
+      }
+      return events;
     };
   }
 

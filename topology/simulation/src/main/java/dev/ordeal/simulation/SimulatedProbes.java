@@ -211,7 +211,8 @@ final class SimulatedProbes implements Probes {
                 field(feature, "available", Boolean.class).orElse(false),
                 field(feature, "reason", String.class),
                 field(feature, "timeout", Double.class))
-            : Optional.empty());
+            : Optional.empty(),
+        field(status, "failsafe_mode_is_active", Boolean.class).orElse(false));
   }
 
   private static <T> Optional<T> field(Map<?, ?> status, String name, Class<T> type) {

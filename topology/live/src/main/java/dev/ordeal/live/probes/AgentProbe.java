@@ -142,7 +142,8 @@ final class AgentProbe {
                           .map(JsonNode::asString),
                       Optional.ofNullable(feature.get("timeout"))
                           .filter(JsonNode::isNumber)
-                          .map(JsonNode::asDouble))));
+                          .map(JsonNode::asDouble))),
+          status.path("failsafe_mode_is_active").asBoolean(false));
     } catch (JacksonException e) {
       return new AgentView(Reach.FAILED, Optional.of(primary), Optional.of(replica));
     }

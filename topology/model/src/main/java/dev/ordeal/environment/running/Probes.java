@@ -140,7 +140,8 @@ public interface Probes {
       Optional<String> state,
       Optional<String> role,
       Optional<Integer> timeline,
-      Optional<FastFailoverView> fastFailover) {
+      Optional<FastFailoverView> fastFailover,
+      boolean failsafeActive) {
     /** A view without the fields of the bodies. */
     public AgentView(
         Reach reach, Optional<Integer> primaryStatus, Optional<Integer> replicaStatus) {
@@ -151,7 +152,8 @@ public interface Probes {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          false);
     }
   }
 
