@@ -172,6 +172,7 @@ record Statement(
             "%s:1:1: the certificate has format version %d, but this release reads only up to %d; upgrade Ordeal"
                 .formatted(source, version, Certification.SCHEMA));
       }
+      details.path("certification").path("trials").forEach(OlderTrials::upgrade);
       return StoredJson.LINES.treeToValue(root, Statement.class);
     } catch (JacksonException | IllegalArgumentException damaged) {
       throw new UnreadableEvidence(

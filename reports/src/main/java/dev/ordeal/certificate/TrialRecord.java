@@ -15,6 +15,8 @@ import java.util.TreeMap;
  * @param scenario the name of its file without extension
  * @param offsetSeconds the random delay before the first step
  * @param outcome the worst of its promises; inconclusive if it could not be run
+ * @param completed whether every step was done and the environment settled; without that a promise
+ *     that was not broken is inconclusive
  * @param promises what was found, by the name of the promise; empty if it could not be run
  * @param words why it was broken or inconclusive; empty if every promise held
  * @param kept the run folder, if it was kept
@@ -25,6 +27,7 @@ public record TrialRecord(
     long seed,
     double offsetSeconds,
     Outcome outcome,
+    boolean completed,
     SortedMap<String, Found> promises,
     String words,
     Optional<KeptEvidence> kept,
@@ -34,13 +37,16 @@ public record TrialRecord(
     requireFinite(offsetSeconds);
   }
 
-  /** Whether every step was done and the environment settled. */
-  public boolean storyHeld() {
-    return !promises.isEmpty() && !words.startsWith("story: ");
-  }
-
   public TrialRecord with(Safety evaluated) {
     return new TrialRecord(
-        scenario, seed, offsetSeconds, outcome, promises, words, kept, Optional.of(evaluated));
+        scenario,
+        seed,
+        offsetSeconds,
+        outcome,
+        completed,
+        promises,
+        words,
+        kept,
+        Optional.of(evaluated));
   }
 }

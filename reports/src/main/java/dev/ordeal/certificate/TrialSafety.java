@@ -29,7 +29,7 @@ public final class TrialSafety {
     return of(
         trial,
         forbidding,
-        trial.safety().flatMap(Safety::details).isPresent() || trial.storyHeld());
+        trial.safety().flatMap(Safety::details).isPresent() || trial.completed());
   }
 
   /**
@@ -43,14 +43,14 @@ public final class TrialSafety {
             .toList();
     return certification.hasCertainty()
         ? of(trial, promised)
-        : of(trial, promised, trial.storyHeld());
+        : of(trial, promised, trial.completed());
   }
 
-  private static RunSafety of(TrialRecord trial, List<String> promised, boolean storyHeld) {
+  private static RunSafety of(TrialRecord trial, List<String> promised, boolean completed) {
     return trial
         .safety()
-        .map(safety -> RunSafety.ofTrial(safety, storyHeld, promised))
-        .orElseGet(() -> RunSafety.ofVerdicts(trial.promises(), storyHeld, promised));
+        .map(safety -> RunSafety.ofTrial(safety, completed, promised))
+        .orElseGet(() -> RunSafety.ofVerdicts(trial.promises(), completed, promised));
   }
 
   public static List<SafetyFinding> findings(Certification certification) {

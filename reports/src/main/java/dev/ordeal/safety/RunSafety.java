@@ -45,41 +45,41 @@ public record RunSafety(
   /**
    * The facts of a certification's trial.
    *
-   * @param storyHeld whether every step was done and the environment settled
+   * @param completed whether every step was done and the environment settled
    * @param promised the names of the objective's promises
    */
-  public static RunSafety ofTrial(Safety safety, boolean storyHeld, List<String> promised) {
-    return of(safety, storyHeld, promised, true);
+  public static RunSafety ofTrial(Safety safety, boolean completed, List<String> promised) {
+    return of(safety, completed, promised, true);
   }
 
   /** The same for a trial that has only the verdicts that its objective asked for. */
   public static RunSafety ofVerdicts(
-      Map<String, Found> verdicts, boolean storyHeld, List<String> promised) {
+      Map<String, Found> verdicts, boolean completed, List<String> promised) {
     Found lost = verdicts.get(Safety.LOST_WRITES);
     Found leaders = verdicts.get(Safety.LEADERS);
     return new RunSafety(
         ObservedFact.NOT_RECORDED,
         lost == null
             ? ObservedFact.NOT_RECORDED
-            : withoutDetails(lost, lost.value().orElse(0) > 0, storyHeld),
+            : withoutDetails(lost, lost.value().orElse(0) > 0, completed),
         leaders == null
             ? ObservedFact.NOT_RECORDED
-            : withoutDetails(leaders, isSplit(leaders), storyHeld),
+            : withoutDetails(leaders, isSplit(leaders), completed),
         Safety.UNKNOWN,
         promised,
         true);
   }
 
   private static RunSafety of(
-      Safety safety, boolean storyHeld, List<String> forbidding, boolean hasObjective) {
+      Safety safety, boolean completed, List<String> forbidding, boolean hasObjective) {
     Found own = safety.lostWrites();
     Found leaders = safety.leaders();
     double lost = own.value().orElse(0) + safety.applicationLoss().value().orElse(0);
     if (safety.details().isEmpty()) {
       return new RunSafety(
           ObservedFact.NOT_RECORDED,
-          withoutDetails(own, lost > 0, storyHeld),
-          withoutDetails(leaders, isSplit(leaders), storyHeld),
+          withoutDetails(own, lost > 0, completed),
+          withoutDetails(leaders, isSplit(leaders), completed),
           safety,
           forbidding,
           hasObjective);
@@ -99,13 +99,13 @@ public record RunSafety(
                     && safety.applicationLoss().outcome() == Outcome.PASS),
             OptionalDouble.of(lost),
             gap.apply(SafetyFact.LOST_WRITES),
-            storyHeld),
+            completed),
         fact(
             isSplit(leaders),
             leaders.outcome() == Outcome.PASS,
             leaders.value(),
             gap.apply(SafetyFact.TWO_PRIMARIES),
-            storyHeld),
+            completed),
         safety,
         forbidding,
         hasObjective);
@@ -116,17 +116,17 @@ public record RunSafety(
       boolean held,
       OptionalDouble value,
       Optional<String> gap,
-      boolean storyHeld) {
+      boolean completed) {
     Optional<String> reason =
-        gap.isPresent() || isViolated || storyHeld
+        gap.isPresent() || isViolated || completed
             ? gap
             : Optional.of("the scenario did not complete its steps and settle");
     return ObservedFact.of(isViolated, held && reason.isEmpty(), value, reason);
   }
 
-  private static ObservedFact withoutDetails(Found found, boolean isViolated, boolean storyHeld) {
+  private static ObservedFact withoutDetails(Found found, boolean isViolated, boolean completed) {
     return ObservedFact.of(
-        isViolated, storyHeld && found.outcome() == Outcome.PASS, found.value(), Optional.empty());
+        isViolated, completed && found.outcome() == Outcome.PASS, found.value(), Optional.empty());
   }
 
   private static boolean isSplit(Found leaders) {

@@ -83,6 +83,7 @@ final class Certifications {
               random.nextLong(1, 1L << 31),
               Math.round(random.nextDouble() * 2000) / 1000.0,
               blind ? Outcome.INCONCLUSIVE : Outcome.PASS,
+              true,
               found,
               blind ? "writes-out: The run ended too early to say for how long." : "",
               blind

@@ -28,6 +28,7 @@ class SafetyFindingTest {
         1,
         0,
         Outcome.PASS,
+        words.isEmpty(),
         new TreeMap<>(Map.of(promise, found)),
         words,
         Optional.empty(),

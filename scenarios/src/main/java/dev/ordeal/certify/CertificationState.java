@@ -1,6 +1,7 @@
 package dev.ordeal.certify;
 
 import dev.ordeal.certificate.InstrumentError;
+import dev.ordeal.certificate.OlderTrials;
 import dev.ordeal.certificate.TestedFile;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.evidence.UnreadableEvidence;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -113,7 +115,9 @@ public final class CertificationState implements AutoCloseable {
     String text = completeLines(file);
     for (String line : text.lines().toList()) {
       try {
-        trials.add(READER.readValue(line, StoredTrial.class));
+        JsonNode stored = READER.readTree(line);
+        OlderTrials.upgrade(stored.path("trial"));
+        trials.add(READER.treeToValue(stored, StoredTrial.class));
       } catch (JacksonException damaged) {
         throw new UnreadableEvidence(
             "%s:%d:1: the file is damaged: this line is not a valid trial; restore it from a copy"

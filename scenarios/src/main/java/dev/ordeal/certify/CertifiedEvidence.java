@@ -149,7 +149,7 @@ public record CertifiedEvidence(
       Found certified = trial.promises().get(verdict.promise());
       Found found = Found.of(verdict);
       if (verdict.promise().equals(StepsCompleted.PROMISE)
-          && trial.storyHeld()
+          && trial.completed()
           && verdict.outcome() != Outcome.PASS) {
         contradictions.add(
             "%s: the certificate counts this trial as complete, but it is %s: %s"

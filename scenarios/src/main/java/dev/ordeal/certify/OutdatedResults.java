@@ -97,7 +97,7 @@ public final class OutdatedResults {
     long open =
         trials.stream()
             .filter(trial ->
-                trial.storyHeld()
+                trial.completed()
                     && Stream.ofNullable(trial.promises().get(name))
                         .anyMatch(found -> found.outcome() == Outcome.PASS))
             .flatMap(trial -> trial.safety().flatMap(Safety::details).stream())

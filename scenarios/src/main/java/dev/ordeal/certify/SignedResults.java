@@ -37,13 +37,7 @@ public record SignedResults(CertificationPlan plan, DerivedResults derived) {
         signed.trials().stream()
             .map(trial ->
                 new StoredTrial(
-                    trial,
-                    trial.storyHeld(),
-                    new TreeMap<>(),
-                    signed.started(),
-                    0,
-                    false,
-                    Optional.empty()))
+                    trial, new TreeMap<>(), signed.started(), 0, false, Optional.empty()))
             .toList();
     List<Promise> promises = signed.promises();
     DerivedResults derived =

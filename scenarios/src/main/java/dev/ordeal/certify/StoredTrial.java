@@ -13,8 +13,6 @@ import java.util.TreeMap;
 /**
  * A finished trial of a certification, stored as one line of {@code trials.jsonl}.
  *
- * @param storyHeld whether every step was done and the environment settled; without that a promise
- *     that was not broken is inconclusive
  * @param figures all known figures, by the name of their promise
  * @param seconds the time that it took, on the machine's clock
  * @param cutOff whether an earlier attempt at this trial was interrupted, for example by a power
@@ -23,7 +21,6 @@ import java.util.TreeMap;
  */
 public record StoredTrial(
     TrialRecord trial,
-    boolean storyHeld,
     SortedMap<String, List<Figure>> figures,
     Instant started,
     double seconds,
@@ -42,7 +39,7 @@ public record StoredTrial(
     if (found == null) {
       return Outcome.INCONCLUSIVE;
     }
-    return storyHeld || promise.scenario().isPresent()
+    return trial.completed() || promise.scenario().isPresent()
         ? found.outcome()
         : found.outcome().worse(Outcome.INCONCLUSIVE);
   }
@@ -53,10 +50,10 @@ public record StoredTrial(
   }
 
   StoredTrial with(TrialRecord other) {
-    return new StoredTrial(other, storyHeld, figures, started, seconds, cutOff, machine);
+    return new StoredTrial(other, figures, started, seconds, cutOff, machine);
   }
 
   StoredTrial on(Optional<TestMachine> other) {
-    return new StoredTrial(trial, storyHeld, figures, started, seconds, cutOff, other);
+    return new StoredTrial(trial, figures, started, seconds, cutOff, other);
   }
 }

@@ -59,9 +59,9 @@ final class TrialConsistency {
     Outcome worst =
         trial.promises().values().stream()
             .map(Found::outcome)
-            .reduce(trial.storyHeld() ? Outcome.PASS : Outcome.INCONCLUSIVE, Outcome::worse);
-    if (stored.storyHeld() != trial.storyHeld()) {
-      return Optional.of("has conflicting records of whether its steps completed");
+            .reduce(trial.completed() ? Outcome.PASS : Outcome.INCONCLUSIVE, Outcome::worse);
+    if (trial.outcome() == Outcome.PASS && !trial.words().isEmpty()) {
+      return Optional.of("is recorded as held, but explains why it did not hold");
     }
     return worst == trial.outcome()
         ? Optional.empty()
@@ -96,12 +96,6 @@ final class TrialConsistency {
           && found.value().stream()
               .anyMatch(value -> figures.stream().noneMatch(figure -> figure.value() == value))) {
         return Optional.of("has two different figures for " + promise.name());
-      }
-      // The explanation has a sentence for each promise that did not hold.
-      if (found.outcome() == Outcome.PASS
-          && (" " + trial.words()).contains(" " + promise.name() + ": ")) {
-        return Optional.of(
-            "is recorded as held, but explains why " + promise.name() + " did not hold");
       }
     }
     return Optional.empty();

@@ -47,7 +47,7 @@ record TrialRecorder(CertificationPlan plan, Path folder) {
       List<StoredTrial> earlier) {
     List<Verdict> verdicts =
         finished.judgement().map(judgement -> judgement.verdicts()).orElse(List.of());
-    boolean storyHeld =
+    boolean completed =
         verdicts.stream()
             .anyMatch(each ->
                 each.promise().equals(StepsCompleted.PROMISE) && each.outcome() == Outcome.PASS);
@@ -63,7 +63,7 @@ record TrialRecorder(CertificationPlan plan, Path folder) {
     Outcome outcome =
         found.values().stream()
             .map(Found::outcome)
-            .reduce(storyHeld ? Outcome.PASS : Outcome.INCONCLUSIVE, Outcome::worse);
+            .reduce(completed ? Outcome.PASS : Outcome.INCONCLUSIVE, Outcome::worse);
     Safety safety = run.safety();
     List<Safety> before =
         earlier.stream()
@@ -86,11 +86,11 @@ record TrialRecorder(CertificationPlan plan, Path folder) {
             finished.seed(),
             offset(finished.set(), finished.seed()).toNanos() / 1e9,
             outcome,
+            completed,
             found,
             explanation(finished, verdicts),
             isKept ? kept(finished.folder()) : Optional.empty(),
             Optional.of(safety)),
-        storyHeld,
         figures,
         started,
         took.toMillis() / 1e3,

@@ -62,10 +62,7 @@ public final class DrillSteps {
         step.position(),
         fault
             .map(kind -> "the environment file does not allow `" + kind.word() + "`")
-            .orElse(
-                "this `"
-                    + step.text().split("[ :]", 2)[0]
-                    + "` is refused on a cluster that already runs"),
+            .orElse("this `" + step.verb() + "` is refused on a cluster that already runs"),
         fault.isPresent()
             ? "switch it on under `" + allowed.key() + "`"
             : "use an environment in containers");

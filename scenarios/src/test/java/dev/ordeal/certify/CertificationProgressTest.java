@@ -52,7 +52,7 @@ class CertificationProgressTest {
   private final CertificationProgress progress = new CertificationProgress(PLAN, List.of());
   private long seed = 1;
 
-  private void run(int count, Outcome writes, Outcome leaders, boolean storyHeld) {
+  private void run(int count, Outcome writes, Outcome leaders, boolean completed) {
     for (int i = 0; i < count; i++) {
       var found = new TreeMap<String, Found>();
       found.put("writes-out", new Found(writes, OptionalDouble.empty()));
@@ -64,11 +64,11 @@ class CertificationProgressTest {
                   seed++,
                   0,
                   writes.worse(leaders),
+                  completed,
                   found,
                   "",
                   Optional.empty(),
                   Optional.empty()),
-              storyHeld,
               new TreeMap<>(),
               Instant.EPOCH,
               1,

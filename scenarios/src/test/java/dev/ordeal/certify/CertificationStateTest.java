@@ -53,7 +53,8 @@ class CertificationStateTest {
       content.trials().forEach(state::add);
     }
     CertificationState.write(written, CertificationState.instrument(folder).orElseThrow());
-    for (String name : FILES) {
+    assertThat(CertificationState.read(written)).isEqualTo(content);
+    for (String name : List.of("certification.json", "instrument.json")) {
       assertThat(written.resolve(name))
           .as("a new field goes into a new sample in formats, and the old files are still read")
           .hasSameTextualContentAs(folder.resolve(name));
@@ -71,14 +72,26 @@ class CertificationStateTest {
     assertWrittenAs(content, sample);
   }
 
+  @Test
+  void the_fourth_format_has_the_completion_in_the_trial_itself() throws URISyntaxException {
+    Path sample = sample().resolveSibling("certification-4");
+    CertificationState.Content content = CertificationState.read(sample);
+    assertThat(content)
+        .isEqualTo(CertificationState.read(sample.resolveSibling("certification-3")));
+
+    assertWrittenAs(content, sample);
+    assertThat(folder.resolve("written/trials.jsonl"))
+        .hasSameTextualContentAs(sample.resolve("trials.jsonl"));
+  }
+
   private void assertWrittenAs(CertificationState.Content content, Path sample) {
     Path written = folder.resolve("written");
     try (var state = CertificationState.begin(written, content.plan())) {
       content.trials().forEach(state::add);
     }
-    for (String name : List.of("certification.json", "trials.jsonl")) {
-      assertThat(written.resolve(name)).hasSameTextualContentAs(sample.resolve(name));
-    }
+    assertThat(written.resolve("certification.json"))
+        .hasSameTextualContentAs(sample.resolve("certification.json"));
+    assertThat(CertificationState.read(written)).isEqualTo(content);
   }
 
   @ParameterizedTest

@@ -131,6 +131,7 @@ class VerifyCommandTest {
                 7,
                 0,
                 outcome,
+                true,
                 found,
                 "",
                 Optional.of(
@@ -435,7 +436,7 @@ class VerifyCommandTest {
             good.inEveryTrial(),
             List.of(
                 new TrialRecord(
-                    trial.scenario(), 7, 0, Outcome.PASS, found, "", trial.kept(), safety)),
+                    trial.scenario(), 7, 0, Outcome.PASS, true, found, "", trial.kept(), safety)),
             good.tested(),
             good.machine(),
             good.instrument(),

@@ -211,6 +211,7 @@ record RunViews(DrawnRun run) {
             7,
             0,
             run.judgement().outcome(),
+            true,
             found,
             "",
             Optional.empty(),
