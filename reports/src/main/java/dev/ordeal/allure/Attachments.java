@@ -6,6 +6,7 @@ import dev.ordeal.checks.Verdict;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.pages.run.TimelinePicture;
+import dev.ordeal.world.TextFiles;
 import io.qameta.allure.AllureLifecycle;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -67,11 +68,7 @@ record Attachments(AllureLifecycle lifecycle, RunFolder folder) {
     if (!Files.isDirectory(parent)) {
       return;
     }
-    List<Path> found;
-    try (var files = Files.walk(parent)) {
-      found = files.filter(Files::isRegularFile).sorted().toList();
-    }
-    for (Path file : found) {
+    for (Path file : TextFiles.below(parent, "")) {
       addFile(folder.path().relativize(file).toString(), file, type);
     }
   }

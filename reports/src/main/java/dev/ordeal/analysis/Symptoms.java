@@ -47,11 +47,6 @@ public final class Symptoms {
   private final Readings<Event.ApplicationCall> calls;
   private final Readings<Event.AddressSample> addresses;
 
-  /** For a cluster in which every node may be promoted. */
-  public Symptoms(Run run) {
-    this(run, List.of());
-  }
-
   /**
    * @param neverPromoted the nodes whose tags exclude them from a failover
    */

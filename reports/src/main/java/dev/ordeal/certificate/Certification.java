@@ -210,11 +210,5 @@ public record Certification(
     public InEveryTrial {
       requireCounts(trialsPlayed, broken, inconclusive);
     }
-
-    /** A promise of the objective. */
-    public InEveryTrial(
-        Promise promise, int trialsPlayed, int broken, int inconclusive, Result result) {
-      this(promise, trialsPlayed, broken, inconclusive, result, Optional.empty());
-    }
   }
 }

@@ -25,11 +25,6 @@ public record Distribution(
     requireFinite(bound, greatest);
   }
 
-  /** Of exact values. */
-  public Distribution(double bound, double greatest, List<Quantile> quantiles) {
-    this(bound, greatest, quantiles, Optional.empty());
-  }
-
   /** The greatest value, with its certainty. */
   public Figure maximum(String unit) {
     return Found.figure(greatest, unit, greatestIsLowerBound);

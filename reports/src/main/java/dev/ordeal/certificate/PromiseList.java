@@ -9,15 +9,9 @@ import dev.ordeal.safety.SafetyFinding;
 import java.util.Locale;
 
 /** Lists the promises, each with its result. */
-final class PromiseList {
+record PromiseList(Certification certification) {
   /** This many fit on one printed page with what was tested and what was not, counts included. */
   private static final int SHORT = 3;
-
-  private final Certification certification;
-
-  PromiseList(Certification certification) {
-    this.certification = certification;
-  }
 
   /** Whether the first page has one line for each promise, and the counts follow later. */
   boolean isLong() {

@@ -25,11 +25,6 @@ public record Quantile(
     requireFinite(share, value, atLeast.orElse(0), atMost.orElse(0));
   }
 
-  /** Of exact values. */
-  public Quantile(double share, double value, OptionalDouble atLeast, OptionalDouble atMost) {
-    this(share, value, atLeast, atMost, Optional.empty());
-  }
-
   /** The value, with its certainty. */
   public Figure figure(String unit) {
     return Found.figure(value, unit, valueIsLowerBound);

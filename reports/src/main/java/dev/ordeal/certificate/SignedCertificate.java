@@ -1,9 +1,6 @@
 package dev.ordeal.certificate;
 
-import dev.ordeal.world.AtomicFile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import dev.ordeal.world.TextFiles;
 import java.nio.file.Path;
 
 /**
@@ -23,12 +20,7 @@ public record SignedCertificate(String page, String data) {
 
   /** Writes {@code NAME.html} and {@code NAME.json} into {@code folder}; returns the page. */
   public Path write(Path folder, String name) {
-    try {
-      Files.createDirectories(folder);
-      AtomicFile.save(folder.resolve(name + ".json"), data);
-      return AtomicFile.save(folder.resolve(name + ".html"), page);
-    } catch (IOException error) {
-      throw new UncheckedIOException("could not write the certificate to " + folder, error);
-    }
+    TextFiles.save(folder.resolve(name + ".json"), data);
+    return TextFiles.save(folder.resolve(name + ".html"), page);
   }
 }

@@ -118,15 +118,8 @@ public final class StoredCertificate {
 
   /**
    * The inconsistencies of the certificate, each with its position; empty if it is as it was signed
-   * by {@code key}.
-   */
-  public List<String> changes(VerificationKey key) {
-    return changes(key, Optional::empty);
-  }
-
-  /**
-   * As {@link #changes(VerificationKey)}, but a page of {@link #currentPage} is accepted too, also
-   * in the wording of {@link Format4Page}.
+   * by {@code key}. A page of {@link #currentPage} is accepted too, also in the wording of {@link
+   * Format4Page}.
    *
    * @param derived gives the argument of that method; called only for data that {@code key} signed
    */

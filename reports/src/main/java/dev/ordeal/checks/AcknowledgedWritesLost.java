@@ -34,11 +34,6 @@ public record AcknowledgedWritesLost(long atLeast, long atMost) implements Check
   }
 
   @Override
-  public String promise() {
-    return "acknowledged-writes-lost";
-  }
-
-  @Override
   public String bound() {
     return CheckText.between(atLeast, atMost);
   }

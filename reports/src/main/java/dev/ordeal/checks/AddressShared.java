@@ -25,11 +25,6 @@ public record AddressShared(Duration atMost) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "address-shared";
-  }
-
-  @Override
   public String bound() {
     return "at most " + DurationText.of(atMost);
   }

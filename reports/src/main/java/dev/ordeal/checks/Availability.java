@@ -23,11 +23,6 @@ public record Availability(double atLeast) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "availability";
-  }
-
-  @Override
   public String bound() {
     return "at least " + CheckText.percent(atLeast);
   }

@@ -24,11 +24,6 @@ import java.util.stream.LongStream;
  */
 public record ChangesSkipped(long atMost) implements Check {
   @Override
-  public String promise() {
-    return "changes-skipped";
-  }
-
-  @Override
   public String bound() {
     return CheckText.between(0, atMost);
   }

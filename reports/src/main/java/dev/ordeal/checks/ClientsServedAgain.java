@@ -37,11 +37,6 @@ public record ClientsServedAgain(Duration within) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "clients-served-again";
-  }
-
-  @Override
   public String bound() {
     return "within " + DurationText.of(within);
   }

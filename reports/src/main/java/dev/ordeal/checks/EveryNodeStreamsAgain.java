@@ -33,11 +33,6 @@ public record EveryNodeStreamsAgain(Duration within) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "every-node-streams-again";
-  }
-
-  @Override
   public String bound() {
     return "within " + DurationText.of(within);
   }

@@ -25,11 +25,6 @@ public record FalseFailovers(long atMost) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "false-failovers";
-  }
-
-  @Override
   public String bound() {
     return "at most " + atMost;
   }

@@ -17,16 +17,6 @@ public record LeaderChanges(long atLeast, long atMost) implements Check {
     PromiseBounds.range("leader-changes", atLeast, atMost);
   }
 
-  /** The leader key passed to another node at most {@code atMost} times. */
-  public LeaderChanges(long atMost) {
-    this(0, atMost);
-  }
-
-  @Override
-  public String promise() {
-    return "leader-changes";
-  }
-
   @Override
   public String bound() {
     return CheckText.between(atLeast, atMost);

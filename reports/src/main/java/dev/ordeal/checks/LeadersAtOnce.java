@@ -41,11 +41,6 @@ public record LeadersAtOnce(int atMost) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "leaders-at-once";
-  }
-
-  @Override
   public String bound() {
     return "at most " + atMost;
   }

@@ -25,11 +25,6 @@ public record OldSessionsClosed(Duration within) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "old-sessions-closed";
-  }
-
-  @Override
   public String bound() {
     return "within " + DurationText.of(within);
   }

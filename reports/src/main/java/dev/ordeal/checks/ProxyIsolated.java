@@ -13,11 +13,6 @@ import java.util.stream.Stream;
  */
 public record ProxyIsolated() implements Check {
   @Override
-  public String promise() {
-    return "proxy-isolated";
-  }
-
-  @Override
   public String bound() {
     return "chroot, no privileges, read-only root";
   }

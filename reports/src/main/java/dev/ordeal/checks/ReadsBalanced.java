@@ -29,11 +29,6 @@ public record ReadsBalanced(double within) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "reads-balanced";
-  }
-
-  @Override
   public String bound() {
     return "within " + CheckText.percent(within) + " of equal shares of connections";
   }

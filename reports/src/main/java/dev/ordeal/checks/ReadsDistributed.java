@@ -54,11 +54,6 @@ public record ReadsDistributed(Algorithm algorithm) implements Check {
   private record Connection(String session, long fromNs, long toNs, Optional<String> node) {}
 
   @Override
-  public String promise() {
-    return "reads-distributed";
-  }
-
-  @Override
   public String bound() {
     return "by " + algorithm.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }

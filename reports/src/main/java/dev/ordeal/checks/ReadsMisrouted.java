@@ -30,16 +30,6 @@ public record ReadsMisrouted(long atMost, boolean primaryAllowed) implements Che
     PromiseBounds.atLeast("reads-misrouted", atMost, 0);
   }
 
-  /** For a route that sends reads to replicas only. */
-  public ReadsMisrouted(long atMost) {
-    this(atMost, false);
-  }
-
-  @Override
-  public String promise() {
-    return "reads-misrouted";
-  }
-
   @Override
   public String bound() {
     return "at most " + atMost;

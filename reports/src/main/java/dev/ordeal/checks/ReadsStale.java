@@ -36,11 +36,6 @@ public record ReadsStale(Duration atMost) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "reads-stale";
-  }
-
-  @Override
   public String bound() {
     return "at most " + DurationText.of(atMost);
   }

@@ -42,17 +42,8 @@ public record RegistersLinearizable(Duration limit, UnacknowledgedReads unacknow
     IGNORED
   }
 
-  public RegistersLinearizable(Duration limit) {
-    this(limit, UnacknowledgedReads.JUDGED);
-  }
-
   public RegistersLinearizable {
     PromiseBounds.positive("registers-linearizable", limit);
-  }
-
-  @Override
-  public String promise() {
-    return "registers-linearizable";
   }
 
   @Override

@@ -21,11 +21,6 @@ import java.util.TreeMap;
  */
 public record ReplicaReadsNeverGoBack() implements Check {
   @Override
-  public String promise() {
-    return "replica-reads-never-go-back";
-  }
-
-  @Override
   public String bound() {
     return "never";
   }

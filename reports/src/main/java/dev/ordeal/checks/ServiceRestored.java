@@ -34,11 +34,6 @@ public record ServiceRestored(Duration within, double share) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "service-restored";
-  }
-
-  @Override
   public String bound() {
     return "to %s within %s".formatted(CheckText.percent(share), DurationText.of(within));
   }

@@ -45,11 +45,6 @@ public record TimelinesLost(long atMost, Duration lasting) implements Check {
   private static final int LEAST_APPENDS_OF_A_TIMELINE = 10;
 
   @Override
-  public String promise() {
-    return "timelines-lost";
-  }
-
-  @Override
   public String bound() {
     return "at most "
         + atMost

@@ -13,11 +13,6 @@ import java.util.Optional;
  */
 public record TrafficFiltered(Optional<Integer> connectionsPerClient) implements Check {
   @Override
-  public String promise() {
-    return "traffic-filtered";
-  }
-
-  @Override
   public String bound() {
     return "only PostgreSQL's protocol"
         + connectionsPerClient.map(", at most %d connections per client"::formatted).orElse("");

@@ -13,11 +13,6 @@ import dev.ordeal.evidence.Event;
  */
 public record UnauthorizedClientsRefused() implements Check {
   @Override
-  public String promise() {
-    return "unauthorized-clients-refused";
-  }
-
-  @Override
   public String bound() {
     return "by every member";
   }

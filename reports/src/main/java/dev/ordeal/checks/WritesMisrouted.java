@@ -29,11 +29,6 @@ public record WritesMisrouted(long atMost) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "writes-misrouted";
-  }
-
-  @Override
   public String bound() {
     return "at most " + atMost;
   }

@@ -78,11 +78,6 @@ public record WritesOut(Duration atMost, Duration afterLeading) implements Check
   }
 
   @Override
-  public String promise() {
-    return "writes-out";
-  }
-
-  @Override
   public String bound() {
     String most = "at most " + DurationText.of(atMost);
     return afterLeading.isZero()

@@ -20,11 +20,6 @@ public record WritesRefused(long atMost) implements Check {
   }
 
   @Override
-  public String promise() {
-    return "writes-refused";
-  }
-
-  @Override
   public String bound() {
     return "at most " + atMost;
   }

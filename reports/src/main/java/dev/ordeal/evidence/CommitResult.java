@@ -9,9 +9,4 @@ public enum CommitResult {
   SILENT,
   /** Another error; according to the server the write was not committed. */
   FAILED;
-
-  /** Whether the answer proves that the server did not commit this write. */
-  public boolean provesNoCommit() {
-    return this == READ_ONLY || this == REFUSED || this == FAILED;
-  }
 }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -20,7 +19,6 @@ record EventPacking<T extends Event>(
     Class<T> kind,
     int width,
     Function<T, long[]> numbers,
-    UnaryOperator<T> pattern,
     BiFunction<T, IntToLongFunction, T> join) {
   private static final long NO_POSITION = -1;
 
@@ -41,23 +39,6 @@ record EventPacking<T extends Event>(
                     e.value().orElse(0L),
                     e.expected().orElse(0L)
                   },
-              e ->
-                  new Event.ClientOperation(
-                      0,
-                      0,
-                      e.process(),
-                      e.session(),
-                      e.path(),
-                      e.kind(),
-                      0,
-                      0,
-                      e.outcome(),
-                      e.key(),
-                      e.value().map(_ -> 0L),
-                      e.expected().map(_ -> 0L),
-                      e.servedBy(),
-                      e.timeline(),
-                      e.error()),
               (e, row) ->
                   new Event.ClientOperation(
                       row.applyAsLong(0),
@@ -79,7 +60,6 @@ record EventPacking<T extends Event>(
               Event.CommitProbe.class,
               2,
               e -> new long[] {e.atNs(), e.sentNs()},
-              e -> new Event.CommitProbe(0, 0, e.node(), e.result(), e.timeline()),
               (e, row) ->
                   new Event.CommitProbe(
                       row.applyAsLong(0), row.applyAsLong(1), e.node(), e.result(), e.timeline())),
@@ -87,16 +67,6 @@ record EventPacking<T extends Event>(
               Event.ServerSample.class,
               3,
               e -> new long[] {e.atNs(), e.sentNs(), position(e)},
-              e ->
-                  new Event.ServerSample(
-                      0,
-                      0,
-                      e.node(),
-                      e.reach(),
-                      e.role(),
-                      e.timeline(),
-                      e.lsn().filter(_ -> position(e) == NO_POSITION),
-                      e.streaming()),
               (e, row) ->
                   new Event.ServerSample(
                       row.applyAsLong(0),
@@ -113,17 +83,6 @@ record EventPacking<T extends Event>(
               Event.AgentSample.class,
               2,
               e -> new long[] {e.atNs(), e.sentNs()},
-              e ->
-                  new Event.AgentSample(
-                      0,
-                      0,
-                      e.node(),
-                      e.reach(),
-                      e.primaryStatus(),
-                      e.replicaStatus(),
-                      e.state(),
-                      e.role(),
-                      e.timeline()),
               (e, row) ->
                   new Event.AgentSample(
                       row.applyAsLong(0),
@@ -139,7 +98,6 @@ record EventPacking<T extends Event>(
               Event.FastFailoverSample.class,
               1,
               e -> new long[] {e.atNs()},
-              e -> new Event.FastFailoverSample(0, e.node(), e.obstacle(), e.timeout()),
               (e, row) ->
                   new Event.FastFailoverSample(
                       row.applyAsLong(0), e.node(), e.obstacle(), e.timeout())),
@@ -147,7 +105,6 @@ record EventPacking<T extends Event>(
               Event.StoreProbe.class,
               2,
               e -> new long[] {e.atNs(), e.sentNs()},
-              e -> new Event.StoreProbe(0, 0, e.member(), e.reach()),
               (e, row) ->
                   new Event.StoreProbe(
                       row.applyAsLong(0), row.applyAsLong(1), e.member(), e.reach())),
@@ -155,9 +112,6 @@ record EventPacking<T extends Event>(
               Event.ProxySample.class,
               2,
               e -> new long[] {e.atNs(), e.totalSessions()},
-              e ->
-                  new Event.ProxySample(
-                      0, e.proxy(), e.backend(), e.node(), e.up(), e.sessions(), 0),
               (e, row) ->
                   new Event.ProxySample(
                       row.applyAsLong(0),
@@ -171,7 +125,6 @@ record EventPacking<T extends Event>(
               Event.ProxySilent.class,
               2,
               e -> new long[] {e.atNs(), e.sentNs()},
-              e -> new Event.ProxySilent(0, 0, e.proxy(), e.reach()),
               (e, row) ->
                   new Event.ProxySilent(
                       row.applyAsLong(0), row.applyAsLong(1), e.proxy(), e.reach())),
@@ -179,7 +132,6 @@ record EventPacking<T extends Event>(
               Event.AddressSample.class,
               2,
               e -> new long[] {e.atNs(), e.sentNs()},
-              e -> new Event.AddressSample(0, 0, e.member(), e.held()),
               (e, row) ->
                   new Event.AddressSample(
                       row.applyAsLong(0), row.applyAsLong(1), e.member(), e.held())),
@@ -187,16 +139,19 @@ record EventPacking<T extends Event>(
               Event.RecoverySample.class,
               1,
               e -> new long[] {e.atNs()},
-              e -> new Event.RecoverySample(0, e.node(), e.work()),
               (e, row) -> new Event.RecoverySample(row.applyAsLong(0), e.node(), e.work())),
           new EventPacking<>(
               Event.ApplicationCall.class,
               3,
               e -> new long[] {e.atNs(), e.number(), e.scheduledNs()},
-              e -> new Event.ApplicationCall(0, 0, 0, e.error()),
               (e, row) ->
                   new Event.ApplicationCall(
                       row.applyAsLong(0), row.applyAsLong(1), row.applyAsLong(2), e.error())));
+
+  /** The event with 0 for its {@code numbers}, except for one that stands for no position. */
+  T pattern(T event, long[] numbers) {
+    return join.apply(event, index -> numbers[index] == NO_POSITION ? NO_POSITION : 0);
+  }
 
   /** A text that would not be restored as it is stays in the pattern. */
   private static long position(Event.ServerSample sample) {

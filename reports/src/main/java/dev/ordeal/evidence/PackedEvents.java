@@ -102,7 +102,7 @@ final class PackedEvents {
       long[] row = Arrays.copyOf(packing.numbers().apply(typed), packing.width() + 1);
       row[packing.width()] =
           indexes.computeIfAbsent(
-              packing.pattern().apply(typed),
+              packing.pattern(typed, row),
               pattern -> {
                 patterns.add(pattern);
                 return patterns.size() - 1;

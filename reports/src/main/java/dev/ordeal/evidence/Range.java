@@ -14,10 +14,6 @@ public record Range(long from, long to) {
     return from <= number && number <= to;
   }
 
-  public long size() {
-    return to - from + 1;
-  }
-
   /**
    * @param ranges ascending, and without overlaps
    */

@@ -60,50 +60,6 @@ public record RunDescription(
     machine = new TreeMap<>(machine);
   }
 
-  /** The description of a run on an environment that Ordeal built itself. */
-  public RunDescription(
-      int schema,
-      String scenario,
-      String scenarioFile,
-      String scenarioSha256,
-      String incident,
-      String environment,
-      String agent,
-      String world,
-      long seed,
-      String startedAt,
-      List<String> nodes,
-      List<String> storeMembers,
-      List<String> proxies,
-      int synchronousStandbys,
-      String balance,
-      SortedMap<String, Double> agentTiming,
-      SortedMap<String, String> versions,
-      SortedMap<String, String> machine) {
-    this(
-        schema,
-        scenario,
-        scenarioFile,
-        scenarioSha256,
-        incident,
-        environment,
-        agent,
-        world,
-        seed,
-        startedAt,
-        nodes,
-        storeMembers,
-        proxies,
-        synchronousStandbys,
-        balance,
-        agentTiming,
-        versions,
-        machine,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
-  }
-
   /** A copy with the given versions. */
   public RunDescription withVersions(SortedMap<String, String> known) {
     return with(agentTiming, known, proxyChecks);

@@ -1,10 +1,7 @@
 package dev.ordeal.evidence;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import dev.ordeal.world.TextFiles;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -58,7 +55,7 @@ public final class StoredJson {
    * @throws UnreadableEvidence with the position, when the file is damaged or newer
    */
   public static <T> T read(Path file, JsonMapper mapper, Class<T> type, int newest) {
-    String text = text(file);
+    String text = TextFiles.read(file);
     if (text.isBlank()) {
       throw unreadable(file, null, "the file is empty; restore it from a copy", null);
     }
@@ -108,14 +105,5 @@ public final class StoredJson {
     int line = place == null ? 1 : Math.max(1, place.getLineNr());
     int column = place == null ? 1 : Math.max(1, place.getColumnNr());
     return new UnreadableEvidence("%s:%d:%d: %s".formatted(file, line, column, message), cause);
-  }
-
-  /** Invalid UTF-8 is replaced; outside strings that makes the JSON invalid. */
-  private static String text(Path file) {
-    try {
-      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    } catch (IOException error) {
-      throw new UncheckedIOException("could not read " + file, error);
-    }
   }
 }

@@ -2,14 +2,11 @@ package dev.ordeal.pages;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.evidence.Sha256;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.ordeal.world.TextFiles;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Objects;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.json.JsonMapper;
@@ -95,11 +92,7 @@ public final class PageFrame {
 
   /** The text of a resource beside {@code owner}. */
   public static String resource(Class<?> owner, String name) {
-    try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException error) {
-      throw new UncheckedIOException("cannot read " + name, error);
-    }
+    return TextFiles.resource(owner, name);
   }
 
   private static String sha256(String script) {

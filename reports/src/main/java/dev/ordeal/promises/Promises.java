@@ -126,7 +126,7 @@ public final class Promises {
               "reads served by a node that was not a healthy replica",
               new Breach(Topic.MISROUTED, "reads went to a node that was not a healthy replica"),
               needs("reads", Capability.READ_PORT, Capability.ROUTED_READS, Capability.READ_ROUTE),
-              faults(ReadsMisrouted::new)),
+              faults(most -> new ReadsMisrouted(most, false))),
           new PromiseType(
                   "reads-balanced",
                   "how evenly connections were distributed across the replicas",

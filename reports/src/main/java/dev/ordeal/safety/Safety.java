@@ -32,13 +32,9 @@ public record Safety(
 
   private static final Function<Evidence, Safety> EVALUATION = Safety::evaluate;
 
-  /** For a trial of which nothing else is known. */
-  public Safety(Found lostWrites, Found leaders) {
-    this(lostWrites, leaders, Optional.empty(), Optional.empty());
-  }
-
   /** For a trial without readable evidence. */
-  public static final Safety UNKNOWN = new Safety(Found.UNKNOWN, Found.UNKNOWN);
+  public static final Safety UNKNOWN =
+      new Safety(Found.UNKNOWN, Found.UNKNOWN, Optional.empty(), Optional.empty());
 
   /** The only computation of the safety facts; every output shows its result. */
   public static Safety of(Evidence evidence) {

@@ -414,7 +414,10 @@ class AllureWriterTest {
         run.balance(),
         run.agentTiming(),
         run.versions(),
-        run.machine());
+        run.machine(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static String status(JsonNode result) {

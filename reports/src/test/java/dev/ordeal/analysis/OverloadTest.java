@@ -51,7 +51,10 @@ public class OverloadTest {
                 r.balance(),
                 r.agentTiming(),
                 r.versions(),
-                r.machine()));
+                r.machine(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()));
   }
 
   private static EvidenceBuilder answers(

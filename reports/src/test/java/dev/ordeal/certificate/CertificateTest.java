@@ -37,7 +37,7 @@ class CertificateTest {
   /** What is found wrong with a certificate; empty if it counts as unchanged. */
   private List<String> changes(String text) throws Exception {
     try {
-      return read(text).changes(key.publicKey());
+      return read(text).changes(key.publicKey(), Optional::empty);
     } catch (UnreadableEvidence unreadable) {
       return List.of(String.valueOf(unreadable.getMessage()));
     }
@@ -220,7 +220,7 @@ class CertificateTest {
               Objects.requireNonNull(getClass().getResource("/formats/certificate-" + form))
                   .toURI());
       StoredCertificate stored = StoredCertificate.read(sample);
-      assertThat(stored.changes(key.publicKey()))
+      assertThat(stored.changes(key.publicKey(), Optional::empty))
           .as("a change of the page must raise CertificatePage.FORMAT")
           .isEmpty();
       assertThat(stored.certification().trials()).hasSize(3);
@@ -393,7 +393,7 @@ class CertificateTest {
                               .getResource("/formats/certificate-of-version-4/certificate." + form))
                       .toURI()));
 
-      assertThat(stored.changes(key.publicKey()))
+      assertThat(stored.changes(key.publicKey(), Optional::empty))
           .as("a change of the page must raise CertificatePage.FORMAT")
           .isEmpty();
       assertThat(stored.certification().objectives())

@@ -92,7 +92,9 @@ final class Certifications {
               Optional.of(
                   new Safety(
                       new Found(Outcome.PASS, OptionalDouble.of(0)),
-                      new Found(Outcome.PASS, OptionalDouble.of(1))))));
+                      new Found(Outcome.PASS, OptionalDouble.of(1)),
+                      Optional.empty(),
+                      Optional.empty()))));
     }
     Arrays.sort(values);
     int blind = count > 40 ? 1 : 0;
@@ -124,8 +126,10 @@ final class Certifications {
                                 0.99,
                                 values[(int) (0.99 * count)],
                                 OptionalDouble.of(values[(int) (0.97 * count)]),
-                                OptionalDouble.empty())))))),
-        List.of(new InEveryTrial(LEADERS, count, 0, 0, Result.SHOWN)),
+                                OptionalDouble.empty(),
+                                Optional.empty())),
+                        Optional.empty())))),
+        List.of(new InEveryTrial(LEADERS, count, 0, 0, Result.SHOWN, Optional.empty())),
         trials,
         new Tested(
             "containers",
@@ -190,7 +194,8 @@ final class Certifications {
         share,
         sorted[(int) (share * sorted.length)],
         OptionalDouble.of(sorted[(int) (low * sorted.length)]),
-        OptionalDouble.of(sorted[(int) (high * sorted.length)]));
+        OptionalDouble.of(sorted[(int) (high * sorted.length)]),
+        Optional.empty());
   }
 
   /** A certification of three trials, each of which had {@code safety}. */

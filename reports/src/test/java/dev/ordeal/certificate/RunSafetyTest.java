@@ -22,6 +22,7 @@ import dev.ordeal.safety.SafetyFinding;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +45,7 @@ class RunSafetyTest {
     SigningKey key = Certifications.key(folder);
     Certification certification = Certifications.with(Safety.of(run.build()));
     Path page = SignedCertificate.of(certification, key).write(folder, "certificate");
-    assertThat(StoredCertificate.read(page).changes(key.publicKey())).isEmpty();
+    assertThat(StoredCertificate.read(page).changes(key.publicKey(), Optional::empty)).isEmpty();
     assertThat(StoredCertificate.read(page).certification()).isEqualTo(certification);
     return Files.readString(page);
   }

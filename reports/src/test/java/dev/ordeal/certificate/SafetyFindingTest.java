@@ -40,12 +40,14 @@ class SafetyFindingTest {
   }
 
   private static TrialRecord trial(Found lost, Found leaders) {
-    return unrecorded("").with(new Safety(lost, leaders));
+    return unrecorded("").with(new Safety(lost, leaders, Optional.empty(), Optional.empty()));
   }
 
   @Test
   void a_headline_names_what_happened_in_a_trial_and_nothing_that_is_unknown() {
-    var both = new Safety(found(Outcome.FAIL, 1), found(Outcome.FAIL, 2));
+    var both =
+        new Safety(
+            found(Outcome.FAIL, 1), found(Outcome.FAIL, 2), Optional.empty(), Optional.empty());
     List<SafetyFinding> happened =
         RunSafety.ofTrial(both, true, List.of(Safety.LEADERS)).findings();
     assertThat(happened)
@@ -79,7 +81,10 @@ class SafetyFindingTest {
                 trial(NO_LOSS, ONE_LEADER),
                 trial(found(Outcome.INCONCLUSIVE, 0), found(Outcome.INCONCLUSIVE, 1))))
         .containsOnly("INCONCLUSIVE unknown in 1 of 2 trials; none in the other 1");
-    assertThat(findings(unrecorded("story: not settled").with(new Safety(NO_LOSS, ONE_LEADER))))
+    assertThat(
+            findings(
+                unrecorded("story: not settled")
+                    .with(new Safety(NO_LOSS, ONE_LEADER, Optional.empty(), Optional.empty()))))
         .containsOnly("INCONCLUSIVE unknown in 1 of 1 trials");
   }
 

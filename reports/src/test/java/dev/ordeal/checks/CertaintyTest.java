@@ -97,7 +97,8 @@ class CertaintyTest {
       run.add(new Event.AddressSample(at, at, "node2", Optional.of(false)));
     }
 
-    assertThat(new Symptoms(Run.of(run.build())).during(1_000 * MS, 8_000 * MS, List.of()))
+    assertThat(
+            new Symptoms(Run.of(run.build()), List.of()).during(1_000 * MS, 8_000 * MS, List.of()))
         .containsExactly(
             new Symptom(
                 Symptom.Part.ADDRESS,
@@ -113,7 +114,9 @@ class CertaintyTest {
             .commits("node2", 0, 9_000, CommitResult.COMMITTED, 2)
             .server("node1", 0, 9_000, "PRIMARY", 1, false);
 
-    assertThat(new Symptoms(Run.of(run.build())).during(1_000 * MS, 8_000 * MS, List.of("node1")))
+    assertThat(
+            new Symptoms(Run.of(run.build()), List.of())
+                .during(1_000 * MS, 8_000 * MS, List.of("node1")))
         .map(Symptom::observation)
         .containsExactly("it ran its server as a primary without being the leader");
   }

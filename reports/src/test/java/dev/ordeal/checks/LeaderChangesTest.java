@@ -7,7 +7,7 @@ import dev.ordeal.evidence.Sensor;
 import org.junit.jupiter.api.Test;
 
 class LeaderChangesTest {
-  private static final Check NONE = new LeaderChanges(0);
+  private static final Check NONE = new LeaderChanges(0, 0);
 
   private static EvidenceBuilder started() {
     return new EvidenceBuilder().sensor(0, Sensor.LEADER_KEY, "store", 0).leader(1, "node1");
@@ -32,7 +32,7 @@ class LeaderChangesTest {
     Runs.fails(NONE, Runs.failover(), "The leader key passed from");
     Runs.fails(NONE, changing(), "from node1 to node2");
     assertThat(Runs.witnessNodes(NONE, changing())).containsExactly("node1", "node2");
-    Runs.passes(new LeaderChanges(1), changing());
+    Runs.passes(new LeaderChanges(0, 1), changing());
   }
 
   @Test

@@ -64,11 +64,12 @@ class LongRunTest {
   public static void main(String[] arguments) {
     System.out.println(
         switch (Case.valueOf(arguments[0])) {
-          case POLLED_LEADERS -> judge(new LeaderChanges(0), LongRunTest::agentSample);
+          case POLLED_LEADERS -> judge(new LeaderChanges(0, 0), LongRunTest::agentSample);
           case READS_BALANCED -> judge(new ReadsBalanced(0.1), LongRunTest::read);
           case REGISTERS ->
               judge(
-                  new RegistersLinearizable(Duration.ofSeconds(10)),
+                  new RegistersLinearizable(
+                      Duration.ofSeconds(10), RegistersLinearizable.UnacknowledgedReads.JUDGED),
                   i -> i < 30_000 ? registerWrite(i) : agentSample(i));
           case READS_DISTRIBUTED ->
               judge(

@@ -57,16 +57,16 @@ class MissingAnswersTest {
   void reads_between_two_unanswered_health_checks_are_inconclusive(Reach reach) {
     var run = agentWithoutStatus(2_000, 2_200, reach);
 
-    Runs.cannotSay(new ReadsMisrouted(0), run, "10 reads", "node2", "did not answer");
-    assertThat(Runs.figure(new ReadsMisrouted(0), run, "reads misrouted")).isNaN();
+    Runs.cannotSay(new ReadsMisrouted(0, false), run, "10 reads", "node2", "did not answer");
+    assertThat(Runs.figure(new ReadsMisrouted(0, false), run, "reads misrouted")).isNaN();
   }
 
   @Test
   void unanswered_health_checks_that_cannot_change_the_verdict_are_ignored() {
-    Runs.passes(new ReadsMisrouted(0), agentWithoutStatus(2_000, 2_100, Reach.SILENT));
-    Runs.passes(new ReadsMisrouted(10), agentWithoutStatus(2_000, 2_200, Reach.SILENT));
+    Runs.passes(new ReadsMisrouted(0, false), agentWithoutStatus(2_000, 2_100, Reach.SILENT));
+    Runs.passes(new ReadsMisrouted(10, false), agentWithoutStatus(2_000, 2_200, Reach.SILENT));
     Runs.fails(
-        new ReadsMisrouted(0),
+        new ReadsMisrouted(0, false),
         agentWithoutStatus(2_000, 2_200, Reach.SILENT).reads("node1", 2_000, 2_010, 10),
         "node1 served 1 reads");
   }
@@ -96,7 +96,7 @@ class MissingAnswersTest {
 
   @Test
   void the_last_leader_seen_does_not_make_later_reads_misrouted() {
-    Runs.cannotSay(new ReadsMisrouted(0), unwatchedFailover(), "not watched");
+    Runs.cannotSay(new ReadsMisrouted(0, false), unwatchedFailover(), "not watched");
   }
 
   @Test
@@ -274,7 +274,10 @@ class MissingAnswersTest {
                     r.balance(),
                     r.agentTiming(),
                     r.versions(),
-                    r.machine()));
+                    r.machine(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty()));
 
     Runs.fails(new FalseFailovers(0), run, "no fault explains it");
   }

@@ -3,6 +3,7 @@ package dev.ordeal.checks;
 import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.Sensor;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReadsBalancedTest {
@@ -73,7 +74,10 @@ class ReadsBalancedTest {
                     "first",
                     r.agentTiming(),
                     r.versions(),
-                    r.machine()));
+                    r.machine(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty()));
     Runs.cannotSay(TENTH, evidence, "'first'");
   }
 

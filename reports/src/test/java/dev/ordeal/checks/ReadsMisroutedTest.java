@@ -7,7 +7,7 @@ import dev.ordeal.evidence.Sensor;
 import org.junit.jupiter.api.Test;
 
 class ReadsMisroutedTest {
-  private static final Check NONE = new ReadsMisrouted(0);
+  private static final Check NONE = new ReadsMisrouted(0, false);
 
   private static EvidenceBuilder run() {
     return new EvidenceBuilder()

@@ -9,7 +9,9 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class RegistersLinearizableTest {
-  private static final Check CHECK = new RegistersLinearizable(Duration.ofSeconds(10));
+  private static final Check CHECK =
+      new RegistersLinearizable(
+          Duration.ofSeconds(10), RegistersLinearizable.UnacknowledgedReads.JUDGED);
 
   private static EvidenceBuilder run() {
     var run = new EvidenceBuilder();
@@ -94,7 +96,11 @@ class RegistersLinearizableTest {
 
   @Test
   void a_search_without_time_is_inconclusive() {
-    Runs.cannotSay(new RegistersLinearizable(Duration.ofNanos(1)), run(), "reached its limit");
+    Runs.cannotSay(
+        new RegistersLinearizable(
+            Duration.ofNanos(1), RegistersLinearizable.UnacknowledgedReads.JUDGED),
+        run(),
+        "reached its limit");
   }
 
   @Test

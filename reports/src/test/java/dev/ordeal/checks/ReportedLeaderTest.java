@@ -154,7 +154,10 @@ class ReportedLeaderTest {
                     old.balance(),
                     old.agentTiming(),
                     old.versions(),
-                    old.machine()));
+                    old.machine(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty()));
 
     assertThat(WRITES_OUT.judge(run.build()).figures()).noneMatch(f -> f.name().equals("routing"));
     assertThat(Runs.figure(WRITES_OUT, run, "client")).isEqualTo(0.4);
@@ -203,7 +206,7 @@ class ReportedLeaderTest {
 
   @Test
   void a_silent_node_may_have_led_while_no_other_did() {
-    for (Check check : List.of(new LeaderChanges(0), new FalseFailovers(0))) {
+    for (Check check : List.of(new LeaderChanges(0, 0), new FalseFailovers(0))) {
       Runs.cannotSay(check, interrupted(), "unknown whether node2 was the leader from 4.902 s");
       Runs.passes(check, interrupted().replicaStatus("node2", 0, 20_000, FOLLOWS));
     }
@@ -216,12 +219,12 @@ class ReportedLeaderTest {
             .server("node1", 0, 5_000, "PRIMARY", 1, false)
             .server("node1", 5_000, 20_000, "REPLICA", 1, false);
 
-    Runs.cannotSay(new LeaderChanges(0), run, "unknown whether node2 was the leader");
+    Runs.cannotSay(new LeaderChanges(0, 0), run, "unknown whether node2 was the leader");
   }
 
   @Test
   void a_node_without_power_cannot_lead_but_one_with_a_slow_link_can() {
-    var check = new LeaderChanges(0);
+    var check = new LeaderChanges(0, 0);
 
     Runs.passes(check, interrupted().fault(4_000, 16_000, 1, "power-off", "node2"));
     Runs.cannotSay(
@@ -238,7 +241,7 @@ class ReportedLeaderTest {
             .replicaStatus("node2", 6_000, 14_000, LEADS)
             .replicaStatus("node2", 14_000, 20_000, FOLLOWS);
 
-    Runs.cannotSay(new LeaderChanges(0), run, "unknown whether node2 was the leader");
+    Runs.cannotSay(new LeaderChanges(0, 0), run, "unknown whether node2 was the leader");
   }
 
   @Test
@@ -248,7 +251,7 @@ class ReportedLeaderTest {
             .replicaStatus("node1", 0, 5_000, LEADS)
             .replicaStatus("node1", 8_000, 20_000, LEADS);
 
-    Runs.passes(new LeaderChanges(0), run);
+    Runs.passes(new LeaderChanges(0, 0), run);
   }
 
   @Test
@@ -258,7 +261,7 @@ class ReportedLeaderTest {
             .replicaStatus("node1", 0, 10_000, LEADS)
             .replicaStatus("node2", 13_900, 20_000, LEADS);
 
-    Runs.passes(new LeaderChanges(1), run);
+    Runs.passes(new LeaderChanges(0, 1), run);
   }
 
   /** node2 is a primary from 13 s on, which the polls report at 15 s. The agents have no ttl. */
@@ -289,7 +292,7 @@ class ReportedLeaderTest {
   void a_promoted_server_may_reject_writes_at_first() {
     var run = promotedOnce().commits("node2", 0, 15_500, CommitResult.READ_ONLY, 1);
 
-    Runs.passes(new LeaderChanges(1), run);
+    Runs.passes(new LeaderChanges(0, 1), run);
   }
 
   @Test
@@ -299,6 +302,6 @@ class ReportedLeaderTest {
             .commits("node2", 14_000, 14_500, CommitResult.READ_ONLY, 2)
             .server("node2", 14_500, 20_000, "PRIMARY", 3, false);
 
-    Runs.cannotSay(new LeaderChanges(1), run, "unknown whether node2 was the leader from 13");
+    Runs.cannotSay(new LeaderChanges(0, 1), run, "unknown whether node2 was the leader from 13");
   }
 }

@@ -45,7 +45,10 @@ public final class EvidenceBuilder {
             "roundrobin",
             timing,
             new TreeMap<>(),
-            new TreeMap<>());
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     for (UnaryOperator<RunDescription> change : changes) {
       run = change.apply(run);
     }

@@ -65,7 +65,21 @@ final class DelayMeasurement {
 
   /** The workload of most scenarios in the library. */
   private static final WorkloadPlan WORKLOAD =
-      new WorkloadPlan(100, 4, 50, 4, 0, 0, 0, Duration.ofSeconds(2), false);
+      new WorkloadPlan(
+          100,
+          4,
+          50,
+          4,
+          0,
+          0,
+          0,
+          Duration.ofSeconds(2),
+          WorkloadPlan.Reconnect.ONE_BY_ONE,
+          false,
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          Optional.empty());
 
   private final ContainerEnvironment environment;
   private final World world;

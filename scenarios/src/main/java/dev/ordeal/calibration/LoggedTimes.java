@@ -1,8 +1,7 @@
 package dev.ordeal.calibration;
 
-import java.io.IOException;
+import dev.ordeal.world.TextFiles;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -15,7 +14,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,14 +87,10 @@ public final class LoggedTimes {
    */
   public static SortedMap<String, List<Long>> below(Path folder) {
     SortedMap<String, List<Long>> times = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path log : files.filter(file -> file.toString().endsWith(".log")).sorted().toList()) {
-        of(Files.readAllLines(log))
-            .forEach((name, found) ->
-                times.computeIfAbsent(name, key -> new ArrayList<>()).addAll(found));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not read the logs in " + folder, e);
+    for (Path log : TextFiles.below(folder, ".log")) {
+      of(TextFiles.read(log).lines().toList())
+          .forEach(
+              (name, found) -> times.computeIfAbsent(name, key -> new ArrayList<>()).addAll(found));
     }
     return times;
   }

@@ -3,10 +3,7 @@ package dev.ordeal.calibration;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.live.machine.ExecAnswer;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.ordeal.world.TextFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +24,14 @@ final class ServerTimes {
    */
   static SortedMap<String, List<Long>> on(MemberContainer node, Duration limit) {
     ExecAnswer answer =
-        node.exec("postgres", limit, "bash", "-c", script(), "server-times", FOLDER);
+        node.exec(
+            "postgres",
+            limit,
+            "bash",
+            "-c",
+            TextFiles.resource(ServerTimes.class, SCRIPT),
+            "server-times",
+            FOLDER);
     if (!answer.ok()) {
       throw new EnvironmentFailed(
           "could not measure the server times on " + node.name() + ": " + answer.describe());
@@ -42,16 +46,5 @@ final class ServerTimes {
                 .computeIfAbsent(fields[0], name -> new ArrayList<>())
                 .add(Long.parseLong(fields[1])));
     return times;
-  }
-
-  private static String script() {
-    try (InputStream text = ServerTimes.class.getResourceAsStream(SCRIPT)) {
-      if (text == null) {
-        throw new IllegalStateException(SCRIPT + " is not on the class path");
-      }
-      return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -28,9 +28,7 @@ import dev.ordeal.safety.RunSafety;
 import dev.ordeal.safety.SafetyFinding;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.StoredPage;
-import dev.ordeal.world.AtomicFile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.ordeal.world.TextFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,11 +74,7 @@ public final class CertificationPage {
     var page = new CertificationPage(content, certification, folder);
     page.writePagesOfRuns();
     Path file = folder.resolve(RunFolder.PAGE);
-    try {
-      AtomicFile.save(file, TrialsPage.of(page.result(), page.groups()));
-    } catch (IOException error) {
-      throw new UncheckedIOException("could not write " + file, error);
-    }
+    TextFiles.save(file, TrialsPage.of(page.result(), page.groups()));
     return file;
   }
 

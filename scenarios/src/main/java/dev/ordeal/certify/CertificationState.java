@@ -8,6 +8,7 @@ import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.trials.FolderLock;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.world.AtomicFile;
+import dev.ordeal.world.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -129,13 +130,8 @@ public final class CertificationState implements AutoCloseable {
   }
 
   private static String completeLines(Path file) {
-    try {
-      String text =
-          Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
-      return text.substring(0, text.lastIndexOf('\n') + 1);
-    } catch (IOException error) {
-      throw new UncheckedIOException("could not read " + file, error);
-    }
+    String text = Files.exists(file) ? TextFiles.read(file) : "";
+    return text.substring(0, text.lastIndexOf('\n') + 1);
   }
 
   /**
@@ -240,10 +236,6 @@ public final class CertificationState implements AutoCloseable {
     return plan;
   }
 
-  public Content content() {
-    return new Content(plan, trials);
-  }
-
   /** All trials so far, in the order in which they ran. */
   public List<StoredTrial> trials() {
     return List.copyOf(trials);
@@ -251,11 +243,7 @@ public final class CertificationState implements AutoCloseable {
 
   /** Keeps the last measured error of the instrument. */
   public static void write(Path folder, InstrumentError error) {
-    try {
-      AtomicFile.save(folder.resolve(INSTRUMENT), withVersion(error, 1));
-    } catch (IOException unwritable) {
-      throw new UncheckedIOException("could not write in " + folder, unwritable);
-    }
+    TextFiles.save(folder.resolve(INSTRUMENT), withVersion(error, 1));
   }
 
   /** The last measured error of the instrument; empty if it was not measured. */

@@ -47,13 +47,6 @@ public final class ObjectiveReader {
   private final Optional<Located<String>> chosenEnvironment;
 
   /**
-   * @param library the folder of the scenarios that can be named without their path
-   */
-  public ObjectiveReader(Path library) {
-    this(library, Optional.empty());
-  }
-
-  /**
    * @param chosenEnvironment the name of the environment, or the absolute path of its file, that
    *     replaces those of the objective and its scenarios
    */

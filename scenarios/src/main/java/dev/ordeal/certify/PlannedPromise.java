@@ -18,10 +18,4 @@ public record PlannedPromise(
     String bound,
     Optional<Double> share,
     SamplingPlan plan,
-    Optional<String> scenario) {
-  /** A promise of the objective. */
-  public PlannedPromise(
-      String name, String terms, String bound, Optional<Double> share, SamplingPlan plan) {
-    this(name, terms, bound, share, plan, Optional.empty());
-  }
-}
+    Optional<String> scenario) {}

@@ -159,6 +159,7 @@ public record SignedResults(CertificationPlan plan, DerivedResults derived) {
         objective.result(),
         objective
             .distribution()
-            .map(found -> new Distribution(found.bound(), found.greatest(), List.of())));
+            .map(found ->
+                new Distribution(found.bound(), found.greatest(), List.of(), Optional.empty())));
   }
 }

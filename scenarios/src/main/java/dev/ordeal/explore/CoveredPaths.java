@@ -64,13 +64,4 @@ record CoveredPaths(SortedSet<Integer> states, SortedSet<String> rules) {
   static CoveredPaths none() {
     return new CoveredPaths(new TreeSet<>(), new TreeSet<>());
   }
-
-  /** The union of both. */
-  CoveredPaths and(CoveredPaths other) {
-    SortedSet<Integer> allStates = new TreeSet<>(states);
-    allStates.addAll(other.states);
-    SortedSet<String> allRules = new TreeSet<>(rules);
-    allRules.addAll(other.rules);
-    return new CoveredPaths(allStates, allRules);
-  }
 }

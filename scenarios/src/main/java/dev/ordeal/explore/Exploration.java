@@ -12,17 +12,14 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.simulation.ports.Decorator;
 import dev.ordeal.trials.ShellCommand;
-import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
+import dev.ordeal.world.TextFiles;
 import dev.ordeal.world.World;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.Problems;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -133,7 +130,7 @@ public final class Exploration {
   public static Path writeScenario(
       List<String> environments, StoreKind store, int generator, long seed, Path folder) {
     Path file = folder.resolve(fileName(store, generator, seed));
-    write(
+    TextFiles.save(
         file,
         SeedRun.of(
                 new ScheduleGenerator(environments, store, generator).generate(seed),
@@ -194,15 +191,6 @@ public final class Exploration {
   /** The schedule that {@code seed} generates, without added faults. */
   public static Scenario randomScenario(List<String> environments, long seed) {
     return new ScheduleGenerator(environments).generate(seed).draft().scenario();
-  }
-
-  private static void write(Path file, String text) {
-    try {
-      Files.createDirectories(file.toAbsolutePath().getParent());
-      AtomicFile.save(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not write " + file, e);
-    }
   }
 
   /** Stops after the schedules that are running, and shrinks them no further. Thread-safe. */
@@ -286,7 +274,7 @@ public final class Exploration {
                   "Two runs with the same seed gave different evidence.",
                   seed));
     } else if (broken.isPresent()) {
-      write(
+      TextFiles.save(
           settings
               .folder()
               .resolve(fileName(previous.storeKind(), previous.generatorVersion(), seed)),
@@ -323,7 +311,7 @@ public final class Exploration {
                 + " in simulation: "
                 + detail);
     Path file = settings.folder().resolve("found-%s-%d.yaml".formatted(promise, originalSeed));
-    write(file, described.text());
+    TextFiles.save(file, described.text());
     return new ExplorationState.Found(
         originalSeed,
         promise,

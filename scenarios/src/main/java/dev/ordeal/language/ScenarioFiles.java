@@ -1,13 +1,11 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.world.TextFiles;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.TextFile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +19,7 @@ public final class ScenarioFiles {
 
   /** The scenario files in {@code folder} and below, sorted. */
   public static List<Path> in(Path folder) {
-    try (var files = Files.walk(folder)) {
-      return files.filter(Files::isRegularFile).filter(ScenarioFiles::isScenario).sorted().toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return TextFiles.below(folder, "").stream().filter(ScenarioFiles::isScenario).toList();
   }
 
   private static boolean isScenario(Path file) {

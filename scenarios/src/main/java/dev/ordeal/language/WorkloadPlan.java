@@ -40,63 +40,6 @@ public record WorkloadPlan(
     background = List.copyOf(background);
   }
 
-  /** A plan without background work. */
-  public WorkloadPlan(
-      double writesPerSecond,
-      int writers,
-      double readsPerSecond,
-      int readers,
-      double registersPerSecond,
-      int registers,
-      int longSessions,
-      Duration statementLimit,
-      Reconnect reconnect,
-      boolean besideNodes,
-      Optional<IdleClients> idle,
-      Optional<ApplicationLoad> application) {
-    this(
-        writesPerSecond,
-        writers,
-        readsPerSecond,
-        readers,
-        registersPerSecond,
-        registers,
-        longSessions,
-        statementLimit,
-        reconnect,
-        besideNodes,
-        idle,
-        application,
-        List.of(),
-        Optional.empty());
-  }
-
-  /** A plan with clients that log in one after another. */
-  public WorkloadPlan(
-      double writesPerSecond,
-      int writers,
-      double readsPerSecond,
-      int readers,
-      double registersPerSecond,
-      int registers,
-      int longSessions,
-      Duration statementLimit,
-      boolean besideNodes) {
-    this(
-        writesPerSecond,
-        writers,
-        readsPerSecond,
-        readers,
-        registersPerSecond,
-        registers,
-        longSessions,
-        statementLimit,
-        Reconnect.ONE_BY_ONE,
-        besideNodes,
-        Optional.empty(),
-        Optional.empty());
-  }
-
   /**
    * @param interval between two queries of one client
    * @param loginLimit after which a client gives up a login and starts another

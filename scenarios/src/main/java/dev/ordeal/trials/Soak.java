@@ -4,13 +4,10 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.language.Scenario;
-import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.RealWorld;
+import dev.ordeal.world.TextFiles;
 import dev.ordeal.world.World;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,7 +75,7 @@ public record Soak(
     long seed = first + number - 1;
     Scenario scenario = scenarios.apply(seed);
     String name = String.format(Locale.ROOT, "round-%04d", number);
-    Path file = write(folder.resolve(name + ".yaml"), scenario.text());
+    Path file = TextFiles.save(folder.resolve(name + ".yaml"), scenario.text());
     Moment begin = clock.monotonic();
     Trial.Result result =
         series.run(
@@ -94,14 +91,5 @@ public record Soak(
         series.environment().orElse(null) instanceof ContainerEnvironment own
             ? own.agentUses()
             : List.of());
-  }
-
-  private static Path write(Path file, String text) {
-    try {
-      Files.createDirectories(file.toAbsolutePath().getParent());
-      return AtomicFile.save(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not write " + file, e);
-    }
   }
 }

@@ -11,8 +11,7 @@ import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
 import dev.ordeal.pages.run.RunPage;
 import dev.ordeal.safety.RunSafety;
-import dev.ordeal.world.AtomicFile;
-import java.io.IOException;
+import dev.ordeal.world.TextFiles;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
@@ -55,11 +54,7 @@ public final class StoredPage {
       Judgement judgement,
       RunPage.Details details) {
     Path page = folder.path().resolve(RunFolder.PAGE);
-    try {
-      AtomicFile.save(page, html(folder, scenario, evidence, judgement, details));
-    } catch (IOException error) {
-      throw new UncheckedIOException("could not write " + page, error);
-    }
+    TextFiles.save(page, html(folder, scenario, evidence, judgement, details));
     return page;
   }
 

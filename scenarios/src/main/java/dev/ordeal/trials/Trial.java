@@ -16,11 +16,8 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.safety.RunSafety;
-import dev.ordeal.world.AtomicFile;
+import dev.ordeal.world.TextFiles;
 import dev.ordeal.world.World;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -82,12 +79,7 @@ public final class Trial {
         .map(KeptPasswords::removedFrom)
         .ifPresent(text -> {
           Path kept = KeptEnvironment.file(folder, description);
-          try {
-            Files.createDirectories(kept.getParent());
-            AtomicFile.save(kept, text);
-          } catch (IOException e) {
-            throw new UncheckedIOException("could not write " + kept, e);
-          }
+          TextFiles.save(kept, text);
         });
   }
 
@@ -165,11 +157,6 @@ public final class Trial {
   public record Result(Path folder, Evidence evidence, Judgement judgement, List<Check> promises) {
     public Result {
       promises = List.copyOf(promises);
-    }
-
-    /** A result whose checks are not known. */
-    public Result(Path folder, Evidence evidence, Judgement judgement) {
-      this(folder, evidence, judgement, List.of());
     }
 
     /** Computes the safety facts. */

@@ -10,11 +10,8 @@ import dev.ordeal.pages.trials.TrialGroup;
 import dev.ordeal.pages.trials.TrialsPage;
 import dev.ordeal.safety.OutageFigures;
 import dev.ordeal.safety.SafetyFinding;
-import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.DurationText;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import dev.ordeal.world.TextFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,16 +36,11 @@ public final class TrialsOverview {
               "skipped", Outcome.INCONCLUSIVE, each.scenario() + ": " + each.reason(), ""));
     }
     Path page = folder.resolve(RunFolder.PAGE);
-    try {
-      Files.createDirectories(folder);
-      AtomicFile.save(
-          page,
-          TrialsPage.of(
-              TrialSetSummary.bySet(all).map(set -> group(set, set.size() < all.size())).toList(),
-              safety));
-    } catch (IOException error) {
-      throw new UncheckedIOException("could not write " + page, error);
-    }
+    TextFiles.save(
+        page,
+        TrialsPage.of(
+            TrialSetSummary.bySet(all).map(set -> group(set, set.size() < all.size())).toList(),
+            safety));
     return page;
   }
 

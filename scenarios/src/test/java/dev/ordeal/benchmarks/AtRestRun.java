@@ -3,6 +3,7 @@ package dev.ordeal.benchmarks;
 import dev.ordeal.calibration.OpenSensors;
 import dev.ordeal.containers.ContainerEnvironment;
 import dev.ordeal.containers.engine.AgentUse;
+import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class AtRestRun {
 
   private static AtRest.Reading reading(
       ContainerEnvironment environment, World world, Moment origin) {
-    var uses = environment.uses();
+    var uses = PartUses.now(ContainerEngine.connect(), environment.allContainers());
     var agents = environment.agentUses().stream().map(AgentUse::use).toList();
     return new AtRest.Reading(uses, agents, CpuTime.used(), world.monotonic().since(origin));
   }

@@ -10,12 +10,14 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Problems;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DirectProxyTest {
   private final EnvironmentPlan plan =
       EnvironmentReader.read("test", "test.yaml", "nodes: 3", new Problems()).orElseThrow();
-  private final AddressPlan addresses = new AddressPlan(Subnet.all().getFirst(), plan);
+  private final AddressPlan addresses =
+      new AddressPlan(Subnet.all().getFirst(), plan, Optional.empty());
   private final String usual =
       HaproxyConfiguration.of(
           Home.haproxyTemplate(), plan, plan.route().proxies().getFirst(), addresses.toxiproxy());

@@ -39,7 +39,22 @@ record ScheduleSlip(int perSecond, Duration time, Histogram late, long notSent, 
   /** Runs a workload with {@link #RATE} writes per second and all sensors. */
   static ScheduleSlip of(ContainerEnvironment environment, World world) {
     var counter = new Counter(world);
-    var plan = new WorkloadPlan(RATE, WRITERS, 0, 0, 0, 0, 0, Duration.ofSeconds(2), false);
+    var plan =
+        new WorkloadPlan(
+            RATE,
+            WRITERS,
+            0,
+            0,
+            0,
+            0,
+            0,
+            Duration.ofSeconds(2),
+            WorkloadPlan.Reconnect.ONE_BY_ONE,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty());
     var workload = new Workload(world, counter, environment.sessions(), plan);
     try (var _ = new OpenSensors(environment, world)) {
       workload.start(List.of());

@@ -22,14 +22,16 @@ class CertificationProgressTest {
           "{ at-most: 5s }",
           "at most 5 s",
           Optional.of(0.95),
-          SamplingPlan.of(0.95, 0.95, TRIALS));
+          SamplingPlan.of(0.95, 0.95, TRIALS),
+          Optional.empty());
   private static final PlannedPromise LEADERS =
       new PlannedPromise(
           "leaders-at-once",
           "{ at-most: 1 }",
           "at most 1",
           Optional.empty(),
-          SamplingPlan.everyTrial(TRIALS));
+          SamplingPlan.everyTrial(TRIALS),
+          Optional.empty());
   private static final CertificationPlan PLAN =
       new CertificationPlan(
           "0.1.0",

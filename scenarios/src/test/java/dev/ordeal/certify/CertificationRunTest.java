@@ -56,7 +56,8 @@ class CertificationRunTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    Objective objective = new ObjectiveReader(LIBRARY).read(options, problems).orElseThrow();
+    Objective objective =
+        new ObjectiveReader(LIBRARY, Optional.empty()).read(options, problems).orElseThrow();
     Objective.ScenarioFile scenario = objective.scenarios().getFirst();
     set =
         TrialSet.of(scenario.path(), scenario.scenario(), Optional.of(SimulationDelays.shipped()));

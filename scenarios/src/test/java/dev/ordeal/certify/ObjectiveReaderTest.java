@@ -18,7 +18,8 @@ class ObjectiveReaderTest {
 
   @TempDir Path folder;
   private final Problems problems = new Problems();
-  private final ObjectiveReader reader = new ObjectiveReader(SCENARIOS.resolve("library"));
+  private final ObjectiveReader reader =
+      new ObjectiveReader(SCENARIOS.resolve("library"), Optional.empty());
 
   private Optional<Objective> read(String text) throws IOException {
     return reader.read(Files.writeString(folder.resolve("orders.yaml"), text), problems);

@@ -11,6 +11,7 @@ import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.RunDescription;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,10 @@ class StepsCompletedTest {
             "",
             new TreeMap<>(),
             new TreeMap<>(),
-            new TreeMap<>());
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     return new Evidence(run, List.of(events));
   }
 

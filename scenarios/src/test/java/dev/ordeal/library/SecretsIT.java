@@ -110,7 +110,8 @@ class SecretsIT {
     }
     JudgedRun judged = JudgedRun.of(run, Optional.empty(), new ArrayList<>()).orElseThrow();
     Path allure = kept.resolve("allure-results");
-    AllureReports.into(allure).accept(new Trial.Result(run, judged.evidence(), judged.judgement()));
+    AllureReports.into(allure)
+        .accept(new Trial.Result(run, judged.evidence(), judged.judgement(), List.of()));
     try (Stream<Path> files = Files.walk(kept)) {
       for (Path each : files.filter(Files::isRegularFile).toList()) {
         assertThat(SECRET.matcher(RunFiles.text(each, "")).find())

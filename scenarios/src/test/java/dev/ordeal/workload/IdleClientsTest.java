@@ -43,6 +43,8 @@ class IdleClientsTest {
             reconnect,
             false,
             Optional.of(idle),
+            Optional.empty(),
+            List.of(),
             Optional.empty());
     SimulatedWorld.run(
         7,

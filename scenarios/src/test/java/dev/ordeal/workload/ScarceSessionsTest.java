@@ -14,6 +14,7 @@ import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScarceSessionsTest {
   private static final int WRITERS = 4;
   private static final WorkloadPlan PLAN =
-      new WorkloadPlan(100, WRITERS, 0, 0, 0, 0, 0, Duration.ofSeconds(2), false);
+      new WorkloadPlan(
+          100,
+          WRITERS,
+          0,
+          0,
+          0,
+          0,
+          0,
+          Duration.ofSeconds(2),
+          WorkloadPlan.Reconnect.ONE_BY_ONE,
+          false,
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          Optional.empty());
 
   private record SlowLogins(
       World world, MemoryDatabase database, boolean areScarce, boolean areLoginsExpensive)

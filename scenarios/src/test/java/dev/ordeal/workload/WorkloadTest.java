@@ -62,7 +62,20 @@ class WorkloadTest {
   private static WorkloadPlan plan(
       double writes, double reads, double registers, int longSessions) {
     return new WorkloadPlan(
-        writes, 8, reads, 4, registers, 3, longSessions, Duration.ofMillis(300), false);
+        writes,
+        8,
+        reads,
+        4,
+        registers,
+        3,
+        longSessions,
+        Duration.ofMillis(300),
+        WorkloadPlan.Reconnect.ONE_BY_ONE,
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty());
   }
 
   @Test
@@ -113,7 +126,22 @@ class WorkloadTest {
   void only_a_client_beside_a_node_keeps_its_session_on_a_standby() {
     simulate(load -> {
       load.database().setMode(Mode.READ_ONLY);
-      var plan = new WorkloadPlan(10, 1, 0, 1, 0, 1, 0, Duration.ofMillis(300), true);
+      var plan =
+          new WorkloadPlan(
+              10,
+              1,
+              0,
+              1,
+              0,
+              1,
+              0,
+              Duration.ofMillis(300),
+              WorkloadPlan.Reconnect.ONE_BY_ONE,
+              true,
+              Optional.empty(),
+              Optional.empty(),
+              List.of(),
+              Optional.empty());
       var workload = new Workload(load.world(), load.recorder(), load.database(), plan);
       workload.start(List.of(new NodeName("node1")));
       load.advance(1_000);
@@ -287,6 +315,8 @@ class WorkloadTest {
               reconnect,
               false,
               Optional.empty(),
+              Optional.empty(),
+              List.of(),
               Optional.empty());
       Workload workload = load.start(clients);
       load.advance(2000);

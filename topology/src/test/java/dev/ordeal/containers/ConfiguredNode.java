@@ -8,6 +8,7 @@ import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StorePlan;
+import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
@@ -61,7 +62,10 @@ final class ConfiguredNode implements AutoCloseable {
     Map<String, String> hosts = new LinkedHashMap<>();
     List.of("patroni1", "pgnode01").forEach(name -> hosts.put(name, nodeAddress));
     List.of("etcd1", "etcd2", "etcd3").forEach(name -> hosts.put(name, storeAddress));
-    var plan = new StorePlan(List.of(STORE), Duration.ofMillis(50), Duration.ofMillis(500), true);
+    var plan =
+        new StorePlan(
+            List.of(STORE),
+            new StoreTimers.Etcd(Duration.ofMillis(50), Duration.ofMillis(500), true));
     store =
         StoreLaunches.of(plan, List.of(), images, Optional.empty())
             .member(

@@ -31,6 +31,7 @@ import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -104,7 +105,7 @@ final class ClientRouteTest {
 
   @Test
   void each_proxy_has_its_own_address_and_reaches_the_nodes_by_its_own_links() {
-    var addresses = new AddressPlan(Subnet.all().getFirst(), TWO);
+    var addresses = new AddressPlan(Subnet.all().getFirst(), TWO, Optional.empty());
     assertThat(TWO.members().stream().map(addresses::of)).hasSize(5).doesNotHaveDuplicates();
     assertThat(addresses.hostsOf(WEST)).containsOnlyKeys("node1", "node2");
     assertThat(addresses.hostsOf(WEST).values())

@@ -44,17 +44,6 @@ public final class ConfigurationCheck {
     this.problems = problems;
   }
 
-  /**
-   * All problems, one line each: {@code file:line:column: problem; hint}; empty for a valid
-   * configuration.
-   *
-   * @param path as given on the command line
-   * @param environment as {@code System.getenv()} returns it
-   */
-  public static List<String> problems(Optional<Path> path, Map<String, String> environment) {
-    return of(path, environment).problems();
-  }
-
   /** The {@link #problems} and the warnings. */
   public static Findings of(Optional<Path> path, Map<String, String> environment) {
     var problems = new Problems();

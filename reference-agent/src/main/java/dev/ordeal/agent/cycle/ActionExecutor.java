@@ -61,7 +61,7 @@ final class ActionExecutor {
     this.wakes = wakes;
     this.work = work;
     this.bootstrap = new Bootstrap(parts);
-    this.keys = new DerivedKeys(parts, agentState);
+    this.keys = new DerivedKeys(parts, agentState, new PositionPace());
     this.voting = new Voting(parts);
   }
 

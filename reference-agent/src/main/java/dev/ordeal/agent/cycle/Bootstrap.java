@@ -11,12 +11,7 @@ import java.util.function.Supplier;
  * Bootstraps a cluster and takes its leadership. After any failure {@code initialize} is deleted,
  * so that another node may try.
  */
-final class Bootstrap {
-  private final AgentParts parts;
-
-  Bootstrap(AgentParts parts) {
-    this.parts = parts;
-  }
+record Bootstrap(AgentParts parts) {
 
   /**
    * Creates a new cluster.

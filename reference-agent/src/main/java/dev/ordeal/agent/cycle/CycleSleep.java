@@ -13,36 +13,21 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** The sleep between two cycles; handles the events that arrive during it. */
-final class CycleSleep {
+/**
+ * The sleep between two cycles; handles the events that arrive during it.
+ *
+ * @param promotionBackoff how long a node stays out of the leader race after a failed promotion
+ * @param stopped whether the agent has stopped
+ */
+record CycleSleep(
+    AgentParts parts,
+    AgentState agentState,
+    AgentRequests requests,
+    Mailbox<WakeReason> wakes,
+    Supplier<Duration> promotionBackoff,
+    BooleanSupplier stopped) {
   private static final Set<String> IGNORED_KEYS =
       Set.of("status", "optime/leader", "released", "acquired");
-
-  private final AgentParts parts;
-  private final AgentState agentState;
-  private final AgentRequests requests;
-  private final Mailbox<WakeReason> wakes;
-  private final Supplier<Duration> promotionBackoff;
-  private final BooleanSupplier stopped;
-
-  /**
-   * @param promotionBackoff how long a node stays out of the leader race after a failed promotion
-   * @param stopped whether the agent has stopped
-   */
-  CycleSleep(
-      AgentParts parts,
-      AgentState agentState,
-      AgentRequests requests,
-      Mailbox<WakeReason> wakes,
-      Supplier<Duration> promotionBackoff,
-      BooleanSupplier stopped) {
-    this.parts = parts;
-    this.agentState = agentState;
-    this.requests = requests;
-    this.wakes = wakes;
-    this.promotionBackoff = promotionBackoff;
-    this.stopped = stopped;
-  }
 
   /** Sleeps until {@code next} or an event that needs a new cycle. */
   void await(Moment next) {

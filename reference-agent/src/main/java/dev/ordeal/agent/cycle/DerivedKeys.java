@@ -12,9 +12,6 @@ import java.util.List;
  * has the value now, or a sufficiently recent one.
  */
 record DerivedKeys(AgentParts parts, AgentState agentState, PositionPace statusPace) {
-  DerivedKeys(AgentParts parts, AgentState agentState) {
-    this(parts, agentState, new PositionPace());
-  }
 
   /** A value written in the meantime takes precedence. */
   boolean restoreConfiguration(Observation seen) {

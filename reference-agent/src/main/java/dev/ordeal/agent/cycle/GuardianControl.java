@@ -24,7 +24,4 @@ public interface GuardianControl {
    * it before the first cycle.
    */
   boolean wasGuarding();
-
-  /** Whether a guardian is running. */
-  boolean isWatching();
 }

@@ -16,29 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Shuts the agent down. The lease is left to expire, as users expect. */
-final class Shutdown {
+record Shutdown(
+    AgentParts parts,
+    CycleChannel cycle,
+    LeaseKeeper keeper,
+    JobRunner jobs,
+    DynamicSettings settings) {
   static final Duration STOP = Duration.ofMinutes(1);
   static final Duration LAST_JOB = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(10);
-
-  private final AgentParts parts;
-  private final CycleChannel cycle;
-  private final LeaseKeeper keeper;
-  private final JobRunner jobs;
-  private final DynamicSettings settings;
-
-  Shutdown(
-      AgentParts parts,
-      CycleChannel cycle,
-      LeaseKeeper keeper,
-      JobRunner jobs,
-      DynamicSettings settings) {
-    this.jobs = jobs;
-    this.parts = parts;
-    this.cycle = cycle;
-    this.keeper = keeper;
-    this.settings = settings;
-  }
 
   void run(TaskGroup group) {
     if (settings.paused()) {

@@ -42,18 +42,4 @@ public record EtcdSettings(
         && domainSuffix.equals(other.domainSuffix)
         && onlyEndpoints == other.onlyEndpoints;
   }
-
-  /** Uses only these endpoints, without user and certificates. */
-  public static EtcdSettings only(List<URI> endpoints) {
-    return new EtcdSettings(
-        endpoints,
-        Optional.empty(),
-        Optional.empty(),
-        true,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
-  }
 }

@@ -63,7 +63,7 @@ public final class Guardian {
         }
         TimeUnit.MILLISECONDS.sleep(CHECK_MILLIS);
       }
-      new Guardian().run(lease, new ServerProcesses(data), agent);
+      new Guardian().run(lease, new ServerProcesses(data, "postgres"), agent);
     }
   }
 

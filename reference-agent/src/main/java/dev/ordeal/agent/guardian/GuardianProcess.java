@@ -78,8 +78,7 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
     return wasGuarding;
   }
 
-  @Override
-  public boolean isWatching() {
+  boolean isWatching() {
     return world.monotonic().nanos() - lease.lastCheck() < MAX_CHECK_AGE.toNanos();
   }
 

@@ -30,10 +30,6 @@ import java.util.Set;
 public record ServerProcesses(Path dataDirectory, String program) {
   private static final int LONGEST_NAME = 15;
 
-  public ServerProcesses(Path dataDirectory) {
-    this(dataDirectory, "postgres");
-  }
-
   /** Whether it is a PostgreSQL process of any data directory. Some vendors prefix the name. */
   public boolean isPostgres(ProcessStatus process) {
     String name = process.name();

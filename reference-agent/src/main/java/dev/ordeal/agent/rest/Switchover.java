@@ -24,21 +24,11 @@ import org.slf4j.LoggerFactory;
  * store, wakes the cycle and polls the store for the result. Any member accepts the request; the
  * leader executes it.
  */
-final class Switchover {
+record Switchover(Requests requests, Dcs dcs, World world) {
   private static final Logger LOG = LoggerFactory.getLogger(Switchover.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration MINIMUM_WAIT = Duration.ofSeconds(10);
-
-  private final Requests requests;
-  private final Dcs dcs;
-  private final World world;
-
-  Switchover(Requests requests, Dcs dcs, World world) {
-    this.requests = requests;
-    this.dcs = dcs;
-    this.world = world;
-  }
 
   RestResponse run(Action action, Map<String, Object> body) {
     NodeSnapshot snapshot = requests.snapshot();

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigurationCheckTest {
   private static List<String> problems(String yaml) {
-    return ConfigurationCheck.problems(Optional.empty(), Local.variable(yaml));
+    return ConfigurationCheck.of(Optional.empty(), Local.variable(yaml)).problems();
   }
 
   @Test
@@ -127,8 +127,9 @@ class ConfigurationCheckTest {
   @Test
   void a_variable_that_spells_a_value_wrongly_is_named() {
     assertThat(
-            ConfigurationCheck.problems(
-                Optional.of(Local.file(Local.MINIMAL)), Map.of("PATRONI_LOG_LEVEL", "LOUD")))
+            ConfigurationCheck.of(
+                    Optional.of(Local.file(Local.MINIMAL)), Map.of("PATRONI_LOG_LEVEL", "LOUD"))
+                .problems())
         .singleElement()
         .asString()
         .startsWith("PATRONI_LOG_LEVEL:1:1: `log.level` is `LOUD`");

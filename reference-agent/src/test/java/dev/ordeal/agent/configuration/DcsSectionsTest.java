@@ -48,7 +48,8 @@ final class DcsSectionsTest {
     assertThat(ConfigurationReader.warnings(both)).singleElement().asString().startsWith(warning);
     assertThat(ConfigurationReader.warnings(Local.minimal())).isEmpty();
     assertThat(
-            ConfigurationCheck.problems(Optional.of(Local.file(Local.MINIMAL + CONSUL)), Map.of()))
+            ConfigurationCheck.of(Optional.of(Local.file(Local.MINIMAL + CONSUL)), Map.of())
+                .problems())
         .anyMatch(line -> line.contains(warning));
   }
 

@@ -29,7 +29,7 @@ class GeneratedConfigurationTest {
             .replace("data_dir: '#FIXME'", "data_dir: /var/lib/postgresql/data")
             .replace("bin_dir: /usr/lib/postgresql/17/bin", "bin_dir: ''")
             .replace("'#FIXME'", "filled-in"));
-    return ConfigurationCheck.problems(Optional.of(file), Map.of());
+    return ConfigurationCheck.of(Optional.of(file), Map.of()).problems();
   }
 
   @Test

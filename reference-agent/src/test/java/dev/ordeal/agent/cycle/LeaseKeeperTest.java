@@ -43,11 +43,6 @@ class LeaseKeeperTest {
     public boolean wasGuarding() {
       return false;
     }
-
-    @Override
-    public boolean isWatching() {
-      return true;
-    }
   }
 
   /** A port whose methods must not be called. */

@@ -25,7 +25,7 @@ class StandbyClusterTest {
       new StandbyCluster(
           Optional.of("far"), Optional.of(5433), Optional.of("here"), new TreeMap<>(), List.of());
   private static final Upstream REMOTE =
-      new Upstream("remote primary", "far", 5433, Optional.of("here"), true);
+      new Upstream("remote primary", "far", 5433, Optional.of("here"), true, false);
   private static final Upstream NODE2 = new Upstream("node2", "node2", 5432, Optional.of("node1"));
   private static final Action STATUS = new Action.WriteStatus();
 

@@ -3,6 +3,7 @@ package dev.ordeal.pages.run;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.evidence.RunLogs;
+import dev.ordeal.world.TextFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Reads the lines of a run's logs, each with its time in the run. */
 final class LogLines {
@@ -29,11 +29,7 @@ final class LogLines {
     if (!Files.isDirectory(folder.logs())) {
       return List.of();
     }
-    try (Stream<Path> files = Files.walk(folder.logs())) {
-      return files.filter(file -> file.toString().endsWith(".log")).sorted().toList();
-    } catch (IOException error) {
-      throw new UncheckedIOException("could not read " + folder.logs(), error);
-    }
+    return TextFiles.below(folder.logs(), ".log");
   }
 
   static void read(RunFolder folder, RunDescription run, Consumer<TimelineEntry> lines) {

@@ -23,11 +23,6 @@ public record ShownTrial(
     measured = List.copyOf(measured);
   }
 
-  /** A trial without safety facts. */
-  public ShownTrial(long seed, Optional<String> page, Outcome outcome, List<Figure> measured) {
-    this(seed, page, outcome, measured, List.of());
-  }
-
   Optional<Figure> figure() {
     return measured.stream().findFirst().filter(Figure::hasValue);
   }

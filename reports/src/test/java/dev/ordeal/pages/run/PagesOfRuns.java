@@ -91,7 +91,10 @@ final class PagesOfRuns {
             run.balance(),
             run.agentTiming(),
             run.versions(),
-            run.machine());
+            run.machine(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
   }
 
   static Figure writesOut(Evidence evidence) {

@@ -22,7 +22,8 @@ class TrialsPageTest {
     for (int i = 0; i < seconds.length; i++) {
       figures.add(new Figure(names.get(i), seconds[i], "s"));
     }
-    return new ShownTrial(seed, Optional.of("run-" + seed + "/page.html"), outcome, figures);
+    return new ShownTrial(
+        seed, Optional.of("run-" + seed + "/page.html"), outcome, figures, List.of());
   }
 
   private static TrialGroup group(String scenario, String player, List<ShownTrial> trials) {
@@ -67,7 +68,7 @@ class TrialsPageTest {
   @Test
   void a_trial_without_a_page_has_its_figures_and_the_command_that_repeats_it() {
     var measured = List.of(new Figure("reads", 0.995, "%"));
-    var trials = List.of(new ShownTrial(7, Optional.empty(), Outcome.PASS, measured));
+    var trials = List.of(new ShownTrial(7, Optional.empty(), Outcome.PASS, measured, List.of()));
     var limit = new TrialGroup.Limit(0.9, "at least 0.9 %");
     var group =
         new TrialGroup(
@@ -113,7 +114,8 @@ class TrialsPageTest {
                     trial.seed(),
                     trial.page().filter(_ -> trial.seed() % 30 == 0),
                     trial.outcome(),
-                    trial.measured()))
+                    trial.measured(),
+                    List.of()))
             .toList(),
         0,
         Optional.of("./ordeal trials " + "a-long-path/".repeat(20) + "it.yaml --count 1 --seed 0"),
@@ -191,7 +193,7 @@ class TrialsPageTest {
             new Figure("promotion", 3, "s"),
             new Figure("replay", 2, "s"),
             new Figure("WAL per second", 2e6, "1"));
-    var trial = new ShownTrial(1, Optional.empty(), Outcome.PASS, measured);
+    var trial = new ShownTrial(1, Optional.empty(), Outcome.PASS, measured, List.of());
 
     assertThat(TrialsPage.of(List.of(group("busy", "reference", List.of(trial))), List.of()))
         .contains(

@@ -9,11 +9,9 @@ import dev.ordeal.simulation.delays.Delay;
 import dev.ordeal.simulation.delays.Delays;
 import dev.ordeal.simulation.delays.DelaysFile;
 import dev.ordeal.terminal.ExitCode;
-import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.RealWorld;
-import java.io.IOException;
+import dev.ordeal.world.TextFiles;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +53,7 @@ public final class CalibrateCommand extends Subcommand {
     requireValidInput();
     DelaysFile measured = from == null ? measure(out) : readLogs(from);
     print(Delays.shipped(), measured.microseconds(), out);
-    write(measured.json());
+    TextFiles.save(into, measured.json());
     out.println("Delays written to " + into);
     return ExitCode.HELD;
   }
@@ -99,14 +97,5 @@ public final class CalibrateCommand extends Subcommand {
               delay.microseconds().getLast() / 1e3,
               previous == null ? 0 : previous.median() / 1e6);
         });
-  }
-
-  private void write(String text) {
-    try {
-      Files.createDirectories(into.toAbsolutePath().getParent());
-      AtomicFile.save(into, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not write " + into, e);
-    }
   }
 }

@@ -4,10 +4,7 @@ import dev.ordeal.certify.ObjectiveReader;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.terminal.ExitCode;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.ordeal.world.TextFiles;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.SequencedMap;
@@ -49,7 +46,8 @@ public final class SchemaCommand extends Subcommand {
       case SCENARIO -> text(kind, ScenarioReader.schema());
       case ENVIRONMENT -> text(kind, EnvironmentReader.schema());
       case OBJECTIVE -> text(kind, ObjectiveReader.schema());
-      case RUN, TRIALS -> stored(name(kind) + ".schema.json");
+      case RUN, TRIALS ->
+          TextFiles.resource(SchemaCommand.class, name(kind) + ".schema.json").stripTrailing();
     };
   }
 
@@ -68,17 +66,5 @@ public final class SchemaCommand extends Subcommand {
 
   private static String name(Kind kind) {
     return kind.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static String stored(String name) {
-    try (InputStream in = SchemaCommand.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException(
-            "the build is incomplete; rebuild Ordeal to restore " + name);
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).stripTrailing();
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not read " + name, e);
-    }
   }
 }

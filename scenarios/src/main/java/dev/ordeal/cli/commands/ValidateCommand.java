@@ -58,7 +58,7 @@ public final class ValidateCommand extends Subcommand {
   }
 
   private static Optional<String> objective(Path file, Problems problems) {
-    return new ObjectiveReader(LibraryNames.library())
+    return new ObjectiveReader(LibraryNames.library(), Optional.empty())
         .read(file, problems)
         .map(objective ->
             "%s: %d trials of each scenario".formatted(objective.title(), objective.trials()));

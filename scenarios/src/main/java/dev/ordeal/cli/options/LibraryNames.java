@@ -4,11 +4,10 @@ import dev.ordeal.containers.compose.CopyRequirements;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.promises.Capability;
+import dev.ordeal.world.TextFiles;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Suggestion;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,15 +80,10 @@ public final class LibraryNames {
     if (!Files.isDirectory(library())) {
       return List.of();
     }
-    try (var files = Files.walk(library())) {
-      return files
-          .filter(file -> file.toString().endsWith(EXTENSION))
-          .map(file -> library().relativize(file).toString())
-          .sorted()
-          .toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException("could not read " + library(), unreadable);
-    }
+    return TextFiles.below(library(), EXTENSION).stream()
+        .map(file -> library().relativize(file).toString())
+        .sorted()
+        .toList();
   }
 
   /** The shortest name by which {@code file} can be run. */

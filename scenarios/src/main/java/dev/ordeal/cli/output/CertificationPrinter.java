@@ -20,17 +20,9 @@ import java.util.List;
 import java.util.Locale;
 
 /** Prints the plan of a certification, what is shown so far, and the results. */
-public final class CertificationPrinter {
+public record CertificationPrinter(PrintWriter out, CertificationPlan plan) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
-
-  private final PrintWriter out;
-  private final CertificationPlan plan;
-
-  public CertificationPrinter(PrintWriter out, CertificationPlan plan) {
-    this.out = out;
-    this.plan = plan;
-  }
 
   /** Prints what was fixed before the first trial. */
   public void printPlan() {

@@ -28,15 +28,9 @@ import java.util.stream.Stream;
  * Prints the times of several agents, or of one in containers and simulation, side by side, with
  * the ratio of each to the first. Chosen stores get a row each.
  */
-public final class ComparisonPrinter {
+public record ComparisonPrinter(PrintWriter out) {
   /** A shorter time is printed as zero. */
   private static final double LEAST_SECONDS = 0.0005;
-
-  private final PrintWriter out;
-
-  public ComparisonPrinter(PrintWriter out) {
-    this.out = out;
-  }
 
   /**
    * One measured time of one scenario on one store.

@@ -12,14 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Prints the progress and the result of an exploration. */
-public final class ExplorationPrinter {
+public record ExplorationPrinter(PrintWriter out) {
   private static final int RARE_RULES = 5;
-
-  private final PrintWriter out;
-
-  public ExplorationPrinter(PrintWriter out) {
-    this.out = out;
-  }
 
   public void line(Exploration.Progress progress) {
     out.printf(

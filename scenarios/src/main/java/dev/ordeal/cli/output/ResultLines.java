@@ -15,12 +15,7 @@ import java.util.List;
  * The results of a certification on the terminal, with their caveats. {@code certify}, {@code
  * merge} and {@code verify} print the same lines.
  */
-public final class ResultLines {
-  private final PrintWriter out;
-
-  public ResultLines(PrintWriter out) {
-    this.out = out;
-  }
+public record ResultLines(PrintWriter out) {
 
   /**
    * Prints the safety facts, the result of each promise, then the caveats.

@@ -14,17 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Prints the verdicts of several scenarios that were run once each. */
-public final class RunsPrinter {
+public record RunsPrinter(PrintWriter out) {
   /** Shown even if it held, since it is the main result. */
   private static final String MAIN_PROMISE = "writes-out";
 
   private static final String STORY = "story";
-
-  private final PrintWriter out;
-
-  public RunsPrinter(PrintWriter out) {
-    this.out = out;
-  }
 
   /** One promise; the scenario is named in its first row only. */
   private record Row(String scenario, VerdictTable.Row promise) {}

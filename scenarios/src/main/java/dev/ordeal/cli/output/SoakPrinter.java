@@ -14,14 +14,8 @@ import java.util.List;
 import java.util.Locale;
 
 /** Prints a line for every round of a soak, and the result. */
-public final class SoakPrinter {
+public record SoakPrinter(PrintWriter out) {
   private static final double MEBIBYTE = 1 << 20;
-
-  private final PrintWriter out;
-
-  public SoakPrinter(PrintWriter out) {
-    this.out = out;
-  }
 
   public void line(SoakRound round) {
     double memory =

@@ -15,12 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Prints the summary of trials. */
-public final class TrialsPrinter {
-  private final PrintWriter out;
-
-  public TrialsPrinter(PrintWriter out) {
-    this.out = out;
-  }
+public record TrialsPrinter(PrintWriter out) {
 
   /** One figure of one set; scenario and agent are named in the first row of a set only. */
   private record Row(String scenario, String agent, FigureSummary figure) {}

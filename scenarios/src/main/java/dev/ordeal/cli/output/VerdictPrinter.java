@@ -22,14 +22,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Help.Ansi;
 
 /** Prints the verdicts at the end of a run. */
-public final class VerdictPrinter {
-  private final PrintWriter out;
-  private final Ansi ansi;
-
-  public VerdictPrinter(PrintWriter out, Ansi ansi) {
-    this.out = out;
-    this.ansi = ansi;
-  }
+public record VerdictPrinter(PrintWriter out, Ansi ansi) {
 
   /**
    * Prints the safety facts, the table of verdicts, the write latency, and explanations of the

@@ -10,10 +10,7 @@ import dev.ordeal.trials.OrdealVersion;
 import dev.ordeal.trials.RepeatCommand;
 import dev.ordeal.trials.SafetyJson;
 import dev.ordeal.trials.SkippedScenario;
-import dev.ordeal.world.AtomicFile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import dev.ordeal.world.TextFiles;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -159,13 +156,8 @@ public final class TrialResults {
    */
   public static void write(
       List<FinishedTrial> all, List<SkippedScenario> skipped, int planned, Path folder) {
-    try {
-      Files.createDirectories(folder);
-      String json = json(all.stream().map(RunResult::of).toList(), skipped, planned);
-      AtomicFile.save(folder.resolve(FILE), json + "\n");
-    } catch (IOException error) {
-      throw new UncheckedIOException("could not write " + folder.resolve(FILE), error);
-    }
+    String json = json(all.stream().map(RunResult::of).toList(), skipped, planned);
+    TextFiles.save(folder.resolve(FILE), json + "\n");
   }
 
   /** What is needed to judge the trials again. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -157,7 +158,9 @@ class CertifyingWorkflowsTest {
   @Test
   void the_objective_of_the_workflows_is_valid() throws IOException {
     var problems = new Problems();
-    assertThat(new ObjectiveReader(LibraryNames.library()).read(HOME.resolve(OBJECTIVE), problems))
+    assertThat(
+            new ObjectiveReader(LibraryNames.library(), Optional.empty())
+                .read(HOME.resolve(OBJECTIVE), problems))
         .as(problems.inOrder().toString())
         .isPresent();
     assertThat(Arrays.asList("github-actions.yml", "gitlab-ci.yml"))

@@ -104,7 +104,8 @@ class VerifyCommandTest {
     var found = new TreeMap<String, Found>();
     found.put("writes-out", new Found(outcome, seconds));
     found.put("leaders-at-once", new Found(Outcome.PASS, OptionalDouble.of(1)));
-    var distribution = new Distribution(isRefuted ? 0.01 : 20, seconds.orElseThrow(), List.of());
+    var distribution =
+        new Distribution(isRefuted ? 0.01 : 20, seconds.orElseThrow(), List.of(), Optional.empty());
     RunDescription described = evidence.run();
     return new Certification(
         1,
@@ -124,7 +125,7 @@ class VerifyCommandTest {
                 isBlind ? 1 : 0,
                 result,
                 isBlind ? Optional.empty() : Optional.of(distribution))),
-        List.of(new InEveryTrial(leaders, 1, 0, 0, Result.SHOWN)),
+        List.of(new InEveryTrial(leaders, 1, 0, 0, Result.SHOWN, Optional.empty())),
         List.of(
             new TrialRecord(
                 "crash",

@@ -203,7 +203,8 @@ record RunViews(DrawnRun run) {
               1,
               0,
               0,
-              Certification.Result.NOT_SHOWN));
+              Certification.Result.NOT_SHOWN,
+              Optional.empty()));
     }
     var trial =
         new TrialRecord(

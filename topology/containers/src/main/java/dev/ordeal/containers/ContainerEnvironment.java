@@ -13,8 +13,6 @@ import dev.ordeal.containers.engine.FileDescriptors;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.containers.engine.MemberReach;
-import dev.ordeal.containers.engine.PartUse;
-import dev.ordeal.containers.engine.PartUses;
 import dev.ordeal.containers.engine.ProcessStates;
 import dev.ordeal.containers.faults.NetworkPlug;
 import dev.ordeal.containers.faults.NodeProcesses;
@@ -453,9 +451,9 @@ public final class ContainerEnvironment
     return containers().all().stream().filter(MemberContainer::wasCreated).toList();
   }
 
-  /** What every container uses now. */
-  public List<PartUse> uses() {
-    return PartUses.now(ContainerEngine.connect(), containers().all());
+  /** Also those that are no members. */
+  public List<MemberContainer> allContainers() {
+    return containers().all();
   }
 
   /** What the agents' own processes use now, in the order of the nodes. */

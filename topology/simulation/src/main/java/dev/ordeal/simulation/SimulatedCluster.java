@@ -13,7 +13,6 @@ import dev.ordeal.simulation.postgres.SimulatedArchive;
 import dev.ordeal.simulation.proxy.SimulatedProxy;
 import dev.ordeal.simulation.store.SimulatedStore;
 import dev.ordeal.world.SimulatedWorld;
-import dev.ordeal.world.TaskGroup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +34,7 @@ final class SimulatedCluster {
   private final Map<NodeName, SimulatedProxy> proxies = new LinkedHashMap<>();
   private final OsProcess clients;
   private final OsProcess judge;
-  private final TaskGroup operatorTasks;
+
   private final RandomGenerator random;
   private final TurningPoints turningPoints;
 
@@ -56,7 +55,6 @@ final class SimulatedCluster {
     }
     this.clients = new OsProcess(network.host(Link.CLIENTS), "clients");
     this.judge = new OsProcess(network.host(Network.JUDGE), "judge");
-    this.operatorTasks = world.group("operator");
   }
 
   void start() {
@@ -67,7 +65,7 @@ final class SimulatedCluster {
 
   /** Ends all processes and tasks. */
   void end() {
-    operatorTasks.kill();
+
     proxies.values().forEach(SimulatedProxy::kill);
     nodes.forEach(SimulatedNode::kill);
     plan.store().members().forEach(store::kill);
@@ -127,11 +125,6 @@ final class SimulatedCluster {
   /** The process of the probes. */
   OsProcess judge() {
     return judge;
-  }
-
-  /** For operations that run in the background. */
-  TaskGroup operatorTasks() {
-    return operatorTasks;
   }
 
   List<SimulatedNode> nodes() {

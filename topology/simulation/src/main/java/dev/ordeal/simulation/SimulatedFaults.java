@@ -53,16 +53,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Injects all faults by changing the state of the simulated components. */
-final class SimulatedFaults implements Faults {
+record SimulatedFaults(Supplier<SimulatedCluster> running) implements Faults {
   private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
   private static final Duration PROMOTION_LIMIT = Duration.ofSeconds(2);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
-
-  private final Supplier<SimulatedCluster> running;
-
-  SimulatedFaults(Supplier<SimulatedCluster> running) {
-    this.running = running;
-  }
 
   @Override
   public AppliedFault apply(Fault fault) throws FaultUnavailable {

@@ -9,12 +9,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Opens client sessions over the same links as in containers. */
-final class SimulatedSessions implements Sessions {
-  private final Supplier<SimulatedCluster> running;
-
-  SimulatedSessions(Supplier<SimulatedCluster> running) {
-    this.running = running;
-  }
+record SimulatedSessions(Supplier<SimulatedCluster> running) implements Sessions {
 
   @Override
   public Session open(Entry entry, Duration limit) throws SessionFailure {

@@ -5,6 +5,7 @@ import dev.ordeal.agent.etcd.EtcdSettings;
 import dev.ordeal.agent.store.KeyValueDcs;
 import dev.ordeal.containers.StoreContainers;
 import dev.ordeal.environment.plan.StorePlan;
+import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.RealWorld;
@@ -12,6 +13,7 @@ import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,7 +33,9 @@ final class EtcdDcsIT implements EtcdContract {
   static void start() {
     store =
         new StoreContainers(
-            new StorePlan(MEMBERS, Duration.ofMillis(50), Duration.ofMillis(500), true));
+            new StorePlan(
+                MEMBERS,
+                new StoreTimers.Etcd(Duration.ofMillis(50), Duration.ofMillis(500), true)));
   }
 
   @AfterAll
@@ -68,7 +72,17 @@ final class EtcdDcsIT implements EtcdContract {
   }
 
   private static KeyValueDcs connect(TaskGroup tasks, String scope) {
-    EtcdSettings settings = EtcdSettings.only(MEMBERS.stream().map(store::endpoint).toList());
+    EtcdSettings settings =
+        new EtcdSettings(
+            MEMBERS.stream().map(store::endpoint).toList(),
+            Optional.empty(),
+            Optional.empty(),
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     KeyValueDcs dcs =
         new KeyValueDcs(WORLD, new EtcdAccess(WORLD, settings, tasks, "/service", scope).store());
     dcs.useTiming(LIMIT.plus(SLOW_ELECTION), LIMIT.plus(SLOW_ELECTION));

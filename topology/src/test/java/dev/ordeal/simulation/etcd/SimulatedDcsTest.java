@@ -11,6 +11,7 @@ import dev.ordeal.contracts.dcs.EtcdContract;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.fault.Cut;
 import dev.ordeal.environment.plan.StorePlan;
+import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.environment.running.Probes.LeaderKey;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.simulation.delays.Delays;
@@ -88,7 +89,9 @@ final class SimulatedDcsTest implements EtcdContract {
         world -> {
           Network network = new Network(world, Delays.shipped());
           StorePlan plan =
-              new StorePlan(MEMBERS, Duration.ofMillis(50), Duration.ofMillis(500), true);
+              new StorePlan(
+                  MEMBERS,
+                  new StoreTimers.Etcd(Duration.ofMillis(50), Duration.ofMillis(500), true));
           SimulatedEtcd etcd = new SimulatedEtcd(world, network, plan, Delays.shipped());
           MEMBERS.forEach(etcd::start);
           SimulatedStore place =

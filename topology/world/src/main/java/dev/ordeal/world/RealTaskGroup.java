@@ -170,11 +170,6 @@ final class RealTaskGroup implements TaskGroup {
     }
 
     @Override
-    public String name() {
-      return name;
-    }
-
-    @Override
     public boolean isDone() {
       return ended.getCount() == 0;
     }

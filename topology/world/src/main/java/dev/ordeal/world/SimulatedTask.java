@@ -37,11 +37,6 @@ final class SimulatedTask implements Task {
             .unstarted(() -> scheduler.runFirstTurn(this, work));
   }
 
-  @Override
-  public String name() {
-    return name;
-  }
-
   Thread thread() {
     return thread;
   }

@@ -78,10 +78,6 @@ public final class SimulatedWorld implements World {
     }
   }
 
-  public long seed() {
-    return seed;
-  }
-
   /** Offsets the wall clock that tasks of {@code group} see; zero resets it. */
   public void skew(TaskGroup group, Duration offset) {
     SimulatedTaskGroup ownGroup = ownGroup(group);

@@ -4,7 +4,6 @@ import java.time.Duration;
 
 /** A piece of work under way in a {@link TaskGroup}. */
 public interface Task {
-  String name();
 
   /** Whether the work has ended, in whatever way. */
   boolean isDone();

@@ -125,12 +125,9 @@ public record AgentMemory(
   /** A copy that records new {@code synchronous_standby_names} in the configuration. */
   public AgentMemory withNamesWritten(String names) {
     Synchronous known = synchronous;
-    return new AgentMemory(
+    return with(
         server,
         failures,
-        lastLeader,
-        lastRead,
-        vacancy,
         takeUnanswered,
         new Synchronous(
             known.names,
@@ -141,14 +138,12 @@ public record AgentMemory(
             Optional.of(names),
             known.marking),
         ballots,
-        store,
-        race);
+        store);
   }
 
   /** A copy that records an unanswered request for the free key. */
   public AgentMemory withTakeUnanswered() {
-    return new AgentMemory(
-        server, failures, lastLeader, lastRead, vacancy, true, synchronous, ballots, store, race);
+    return with(server, failures, true, synchronous, ballots, store);
   }
 
   /** A copy that records that this agent stops its server for another leader. */
@@ -160,54 +155,34 @@ public record AgentMemory(
             true,
             server.duplicateTimeline,
             server.timelineOrigin);
-    return new AgentMemory(
-        stopping,
-        failures,
-        lastLeader,
-        lastRead,
-        vacancy,
-        takeUnanswered,
-        synchronous,
-        ballots,
-        store,
-        race);
+    return with(stopping, failures, takeUnanswered, synchronous, ballots, store);
   }
 
   /** A copy that records a change of the key {@code ballot}, which no read may show. */
   public AgentMemory withBallotChanged(Moment now) {
     var changed =
         new BallotMemory(ballots.openSince(), Optional.of(now), ballots.votersMissingSince());
-    return new AgentMemory(
-        server,
-        failures,
-        lastLeader,
-        lastRead,
-        vacancy,
-        takeUnanswered,
-        synchronous,
-        changed,
-        store,
-        race);
+    return with(server, failures, takeUnanswered, synchronous, changed, store);
   }
 
   public AgentMemory with(StoreMemory latest) {
-    return new AgentMemory(
-        server,
-        failures,
-        lastLeader,
-        lastRead,
-        vacancy,
-        takeUnanswered,
-        synchronous,
-        ballots,
-        latest,
-        race);
+    return with(server, failures, takeUnanswered, synchronous, ballots, latest);
   }
 
   public AgentMemory with(Failures latest) {
+    return with(server, latest, takeUnanswered, synchronous, ballots, store);
+  }
+
+  private AgentMemory with(
+      OwnServer server,
+      Failures failures,
+      boolean takeUnanswered,
+      Synchronous synchronous,
+      BallotMemory ballots,
+      StoreMemory store) {
     return new AgentMemory(
         server,
-        latest,
+        failures,
         lastLeader,
         lastRead,
         vacancy,

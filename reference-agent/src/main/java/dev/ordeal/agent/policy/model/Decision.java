@@ -13,11 +13,6 @@ public record Decision(String rule, String reason, List<Action> actions) {
     actions = List.copyOf(actions);
   }
 
-  /** Whether the rule decided to do nothing. */
-  public boolean isNothing() {
-    return actions.isEmpty();
-  }
-
   /** Whether it does no more than an idle leader does in every cycle. */
   public boolean isRoutine() {
     return actions.stream().allMatch(Action.WriteStatus.class::isInstance);

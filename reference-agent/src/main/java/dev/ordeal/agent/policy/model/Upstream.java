@@ -16,14 +16,9 @@ import java.util.Optional;
 public record Upstream(
     String name, String host, int port, Optional<String> slot, boolean remote, boolean marked) {
 
-  /** With this node's plain name. */
-  public Upstream(String name, String host, int port, Optional<String> slot, boolean remote) {
-    this(name, host, port, slot, remote, false);
-  }
-
   /** A member of this cluster. */
   public Upstream(String name, String host, int port, Optional<String> slot) {
-    this(name, host, port, slot, false);
+    this(name, host, port, slot, false, false);
   }
 
   /** The {@code application_name} of {@code member} on this server. */

@@ -25,6 +25,7 @@ public final class RemotePrimary {
         .host()
         .or(() -> cluster.port().map(port -> "localhost"))
         .map(host ->
-            new Upstream(NAME, host, cluster.port().orElse(PORT), cluster.primarySlotName(), true));
+            new Upstream(
+                NAME, host, cluster.port().orElse(PORT), cluster.primarySlotName(), true, false));
   }
 }

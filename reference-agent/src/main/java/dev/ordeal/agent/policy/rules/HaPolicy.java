@@ -15,7 +15,7 @@ import java.util.Optional;
 /** An ordered list of rules; the first one that returns a decision wins. */
 public final class HaPolicy implements Policy {
   /** Each of these applies in every cycle that it concerns, before the first of the others. */
-  private static final List<Rule> STANDING =
+  static final List<Rule> STANDING =
       List.of(
           new FailsafeAgreed(),
           new ServerGuarded(),
@@ -24,7 +24,7 @@ public final class HaPolicy implements Policy {
           new BallotClosed(),
           new StandbyNeeded());
 
-  private static final List<Rule> RULES =
+  static final List<Rule> RULES =
       List.of(
           new NameInUse(),
           new RestoredLeaderKey(),
@@ -109,19 +109,5 @@ public final class HaPolicy implements Policy {
   /** The names of the rules, in the order of evaluation. */
   public static List<String> names() {
     return RULES.stream().map(Rule::name).toList();
-  }
-
-  /** The rules in order with their descriptions, one per line, for review. */
-  public static String printed() {
-    var text = new StringBuilder();
-    for (Rule rule : STANDING) {
-      text.append("each  %-22s  %s%n".formatted(rule.name(), rule.description()));
-    }
-    int number = 10;
-    for (Rule rule : RULES) {
-      text.append("%4d  %-22s  %s%n".formatted(number, rule.name(), rule.description()));
-      number += 10;
-    }
-    return text.toString();
   }
 }

@@ -20,7 +20,8 @@ import java.util.function.Supplier;
  * before it requests another. A receiver publishes its flush position before it reports it to the
  * primary, so the vote covers every commit that was confirmed as flushed.
  */
-public final class ReplicaStreaming {
+public record ReplicaStreaming(
+    ServerComponents parts, ConfigurationReload reload, ServerInspection inspection) {
   private static final Duration RECEIVER_STOP_LIMIT = Duration.ofSeconds(10);
 
   /** The state of recovery that the removal of an upstream waits for. */
@@ -33,17 +34,6 @@ public final class ReplicaStreaming {
       return queries.sleepsWithoutUpstream()
           || (this == COMPLETE_OR_PAUSED && queries.pausesWithoutUpstream());
     }
-  }
-
-  private final ServerComponents parts;
-  private final ConfigurationReload reload;
-  private final ServerInspection inspection;
-
-  public ReplicaStreaming(
-      ServerComponents parts, ConfigurationReload reload, ServerInspection inspection) {
-    this.parts = parts;
-    this.reload = reload;
-    this.inspection = inspection;
   }
 
   /**

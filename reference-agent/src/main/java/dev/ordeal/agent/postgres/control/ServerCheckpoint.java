@@ -4,13 +4,7 @@ import dev.ordeal.agent.cycle.PortFailure;
 import java.sql.SQLException;
 
 /** Requests checkpoints and waits for them. */
-public final class ServerCheckpoint {
-
-  private final ServerComponents parts;
-
-  public ServerCheckpoint(ServerComponents parts) {
-    this.parts = parts;
-  }
+public record ServerCheckpoint(ServerComponents parts) {
 
   public void write() {
     parts.directory().releaseReserveIfFull();

@@ -12,14 +12,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Starts the server and waits until it accepts connections. */
-public final class ServerStart {
-  private final ServerComponents parts;
-  private final ConfigurationReload reload;
-
-  public ServerStart(ServerComponents parts, ConfigurationReload reload) {
-    this.parts = parts;
-    this.reload = reload;
-  }
+public record ServerStart(ServerComponents parts, ConfigurationReload reload) {
 
   public void asPrimary(Duration limit, BooleanSupplier mayLead) {
     requireStopped();

@@ -8,16 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads the control file with pg_controldata. */
-public final class ControlFile {
+public record ControlFile(ServerSettings settings, DataDirectory directory) {
   private static final Duration LIMIT = Duration.ofSeconds(10);
-
-  private final ServerSettings settings;
-  private final DataDirectory directory;
-
-  public ControlFile(ServerSettings settings, DataDirectory directory) {
-    this.settings = settings;
-    this.directory = directory;
-  }
 
   /** Empty if the control file is missing or unreadable. */
   public Optional<ControlData> read() {

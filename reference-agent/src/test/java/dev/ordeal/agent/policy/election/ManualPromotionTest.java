@@ -68,8 +68,8 @@ class ManualPromotionTest {
             .at(2000)
             .mode(SynchronousMode.QUORUM, false, 1)
             .sync("node2", Set.of("node1", "node3"), 1);
-    assertThat(byHand.answers("node3", false, 1000).decision().isNothing()).isTrue();
-    assertThat(byHand.claimed(3, 0).decision().isNothing()).as("another node's claim").isTrue();
+    assertThat(byHand.answers("node3", false, 1000).decision().actions()).isEmpty();
+    assertThat(byHand.claimed(3, 0).decision().actions()).as("another node's claim").isEmpty();
     assertThat(
             byHand
                 .history(new HistoryLine(2, new Lsn(500), "", Optional.empty(), Optional.empty()))
@@ -89,7 +89,7 @@ class ManualPromotionTest {
             .sync("node2", Set.of("node1", "node3"), 1)
             .answers("node3", false, 1000);
     assertThat(replica.timeline(1).decision().actions()).startsWith(new Action.TakeLeaderKey());
-    assertThat(replica.timeline(2).decision().isNothing()).isTrue();
+    assertThat(replica.timeline(2).decision().actions()).isEmpty();
   }
 
   @Test

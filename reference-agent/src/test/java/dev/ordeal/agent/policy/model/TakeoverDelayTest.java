@@ -43,7 +43,7 @@ final class TakeoverDelayTest {
 
   private static void waits(Seen seen, String leader) {
     Decision decision = seen.decision();
-    assertThat(decision.isNothing()).as(decision.reason()).isTrue();
+    assertThat(decision.actions().isEmpty()).as(decision.reason()).isTrue();
     assertThat(decision.reason())
         .matches(
             "delaying the leader race: "

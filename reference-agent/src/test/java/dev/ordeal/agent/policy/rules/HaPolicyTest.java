@@ -28,7 +28,7 @@ class HaPolicyTest {
   /** Shows changes of the rules as changes of a file, for review. */
   @Test
   void the_rules_match_the_reviewed_file() {
-    assertThat(HaPolicy.printed()).isEqualTo(resource("rules.txt"));
+    assertThat(printed()).isEqualTo(resource("rules.txt"));
   }
 
   private static String resource(String name) {
@@ -43,7 +43,7 @@ class HaPolicyTest {
   void a_replica_of_a_leader_does_nothing() {
     Decision decision = Seen.replica().decision();
     assertThat(decision.rule()).isEqualTo("following");
-    assertThat(decision.isNothing()).isTrue();
+    assertThat(decision.actions()).isEmpty();
     assertThat(decision.reason())
         .isEqualTo("no action. I am (node1), a secondary, and following a leader (node2)");
   }
@@ -242,5 +242,19 @@ class HaPolicyTest {
     decides(Seen.replica().watchdogFailed(), "following");
     assertThat(Seen.leader().settings(Settings.paused()).watchdogFailed().decision().rule())
         .isEqualTo("leading");
+  }
+
+  /** The rules in order with their descriptions, one per line, for review. */
+  private static String printed() {
+    var text = new StringBuilder();
+    for (var rule : HaPolicy.STANDING) {
+      text.append("each  %-22s  %s%n".formatted(rule.name(), rule.description()));
+    }
+    int number = 10;
+    for (var rule : HaPolicy.RULES) {
+      text.append("%4d  %-22s  %s%n".formatted(number, rule.name(), rule.description()));
+      number += 10;
+    }
+    return text.toString();
   }
 }

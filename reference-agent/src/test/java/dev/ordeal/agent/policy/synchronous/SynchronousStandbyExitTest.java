@@ -31,7 +31,7 @@ class SynchronousStandbyExitTest {
   private static boolean restartsNow(Seen seen) {
     Decision decision = seen.wants(true, false, false).decision();
     assertThat(decision.rule()).isEqualTo("restart-wanted");
-    return !decision.isNothing();
+    return !decision.actions().isEmpty();
   }
 
   @Test

@@ -35,11 +35,6 @@ public final class AddressPlan implements Addresses {
 
   private record Pair(String source, String destination) {}
 
-  /** For members that use no TLS. */
-  public AddressPlan(Subnet subnet, EnvironmentPlan plan) {
-    this(subnet, plan, Optional.empty());
-  }
-
   /**
    * @param tls for connections to all members
    */

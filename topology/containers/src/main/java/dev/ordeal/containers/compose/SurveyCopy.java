@@ -14,7 +14,9 @@ import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.Replication;
+import dev.ordeal.environment.plan.StoragePlan;
 import dev.ordeal.environment.plan.StorePlan;
+import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.live.discovery.ServiceState;
 import dev.ordeal.live.discovery.SurveyedServices;
 import dev.ordeal.live.inspection.RunningService;
@@ -71,7 +73,7 @@ public final class SurveyCopy implements AutoCloseable {
             "survey",
             List.of(),
             new Replication(Replication.Mode.ASYNCHRONOUS, 0, 0),
-            new StorePlan(List.of(), Duration.ZERO, Duration.ZERO, false),
+            new StorePlan(List.of(), new StoreTimers.Etcd(Duration.ZERO, Duration.ZERO, false)),
             new ClientRoute.Direct(),
             AgentPlan.usual(AgentPlan.Kind.OTHER),
             new TreeMap<>(),
@@ -80,6 +82,8 @@ public final class SurveyCopy implements AutoCloseable {
             compose,
             Images.configured(),
             ConnectionSecurity.NONE,
+            Optional.empty(),
+            StoragePlan.USUAL,
             Optional.empty());
   }
 

@@ -17,10 +17,6 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
  * @param owner the only user who may read it; empty if all may
  */
 public record ContainerFile(String text, Optional<Integer> owner) {
-  /** A file that all users may read. */
-  public ContainerFile(String text) {
-    this(text, Optional.empty());
-  }
 
   /**
    * Copies files into a container, running or not. The engine starts a process for each call.

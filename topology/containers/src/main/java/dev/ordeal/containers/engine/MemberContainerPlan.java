@@ -133,7 +133,7 @@ public record MemberContainerPlan(
 
   /** The same container with a further file, which all users may read. */
   public MemberContainerPlan withFile(String path, String text) {
-    return withFile(path, new ContainerFile(text));
+    return withFile(path, new ContainerFile(text, Optional.empty()));
   }
 
   /** The same container with a further file. */

@@ -14,15 +14,9 @@ import java.time.Duration;
  * Replaces one agent by another, as in a migration: a clean stop, which also stops the server
  * except in maintenance mode, and a start on the same data.
  */
-public final class AgentReplacing implements PatroniManager.Replacement {
+public record AgentReplacing(FaultContext context) implements PatroniManager.Replacement {
   private static final String KIND_FILE = "/run/ordeal/agent-kind";
   private static final Duration STORE_LIMIT = Duration.ofSeconds(2);
-
-  private final FaultContext context;
-
-  public AgentReplacing(FaultContext context) {
-    this.context = context;
-  }
 
   /**
    * Whether the store answers and has maintenance mode on, which agents learn in their next cycle.

@@ -10,15 +10,12 @@ import com.github.dockerjava.api.model.HostConfig;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.world.DurationText;
+import dev.ordeal.world.TextFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -34,7 +31,7 @@ import java.util.function.BooleanSupplier;
 final class InspectionHelper {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-  private static final String SCRIPT = script();
+  private static final String SCRIPT = TextFiles.resource(InspectionHelper.class, "inspect.pl");
 
   private final ContainerEngine engine;
   private final String container;
@@ -65,14 +62,6 @@ final class InspectionHelper {
             .withHostConfig(host)
             .exec()
             .getId();
-  }
-
-  private static String script() {
-    try (InputStream in = InspectionHelper.class.getResourceAsStream("inspect.pl")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /**

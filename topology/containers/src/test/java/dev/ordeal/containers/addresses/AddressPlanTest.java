@@ -7,11 +7,12 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.plan.Plans;
 import dev.ordeal.names.NodeName;
 import java.util.HashSet;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AddressPlanTest {
   private final Subnet subnet = Subnet.all().getFirst();
-  private final AddressPlan plan = new AddressPlan(subnet, Plans.threeNodes());
+  private final AddressPlan plan = new AddressPlan(subnet, Plans.threeNodes(), Optional.empty());
 
   @Test
   void three_nodes_and_three_store_members_have_thirty_eight_links() {

@@ -8,11 +8,13 @@ import dev.ordeal.environment.Link;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.ComposePlans;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.StoragePlan;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.names.NodeName;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
@@ -179,7 +181,9 @@ class CopyAddressesTest {
         compose,
         plan.images(),
         plan.security(),
-        plan.pooler());
+        plan.pooler(),
+        StoragePlan.USUAL,
+        Optional.empty());
   }
 
   private static CopyAddresses addresses(

@@ -9,11 +9,13 @@ import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Plans;
 import dev.ordeal.environment.plan.PoolerPlan;
+import dev.ordeal.environment.plan.ProxyOptions;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -96,7 +98,11 @@ class ConfigurationTest {
             2,
             1,
             false,
-            0);
+            0,
+            ProxyPlan.CheckTimes.USUAL,
+            ProxyPlan.Connections.USUAL,
+            Optional.empty(),
+            ProxyOptions.USUAL);
     return PLAN.withRoute(ClientRoute.through(List.of(proxy)));
   }
 

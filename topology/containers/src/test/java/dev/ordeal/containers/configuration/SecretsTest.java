@@ -27,7 +27,8 @@ class SecretsTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
   private static final EnvironmentPlan PLAN =
       EnvironmentReader.read("e", "e.yaml", "security: on", new Problems()).orElseThrow();
-  private static final AddressPlan ADDRESSES = new AddressPlan(Subnet.all().getFirst(), PLAN);
+  private static final AddressPlan ADDRESSES =
+      new AddressPlan(Subnet.all().getFirst(), PLAN, Optional.empty());
   private static final NodeName NODE = new NodeName("node1");
 
   private static Secrets secrets() {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +49,7 @@ class ToxicsTest {
         });
     links =
         new Links(
-            new AddressPlan(Subnet.all().getFirst(), Plans.threeNodes()),
+            new AddressPlan(Subnet.all().getFirst(), Plans.threeNodes(), Optional.empty()),
             engine.container("toxiproxy"),
             world,
             new Toxiproxy("127.0.0.1", toxiproxy.port(), world));

@@ -2,13 +2,11 @@ package dev.ordeal.live.existing;
 
 import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.environment.plan.DrillFault;
+import dev.ordeal.world.TextFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -56,7 +54,7 @@ final class FaultScript implements AutoCloseable {
       opened.run(shipped("apply"), commands.limit());
     } else {
       runHere(
-          resource("undo-timer.sh"),
+          TextFiles.resource(FaultScript.class, "undo-timer.sh"),
           Map.of(
               "record",
               record.toAbsolutePath().toString(),
@@ -151,13 +149,7 @@ final class FaultScript implements AutoCloseable {
     var script = new StringBuilder();
     variables.forEach((name, value) ->
         script.append(name).append("='").append(value.replace("'", "'\\''")).append("'\n"));
-    return script + resource("systemd-fault.sh") + action;
-  }
-
-  static String resource(String name) throws IOException {
-    try (InputStream text = Objects.requireNonNull(FaultScript.class.getResourceAsStream(name))) {
-      return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-    }
+    return script + TextFiles.resource(FaultScript.class, "systemd-fault.sh") + action;
   }
 
   @Override

@@ -56,11 +56,6 @@ public final class InspectedService implements RunningService {
   }
 
   @Override
-  public List<Connection> attempts() {
-    return List.copyOf(snapshot.attempts);
-  }
-
-  @Override
   public Map<String, String> variables() {
     return variables;
   }

@@ -96,11 +96,6 @@ public final class LoginSearch {
     }
   }
 
-  /** As {@link #find(List, List)}, for everything that was found. */
-  public Outcome find(FoundLogins found) {
-    return find(found.candidates(), found.databases());
-  }
-
   /**
    * The first accepted superuser, or else the first accepted login, or else the refusal of the best
    * candidate that got furthest.

@@ -20,7 +20,6 @@ import java.util.TreeMap;
 /** The processes and sockets of a container, parsed from what {@code inspect.pl} prints. */
 public final class ProcessSnapshot {
   private static final String ESTABLISHED = "01";
-  private static final String SYN_SENT = "02";
   private static final String LISTEN = "0A";
 
   final List<String> addresses = new ArrayList<>();
@@ -28,7 +27,6 @@ public final class ProcessSnapshot {
   final Map<Integer, Map<String, String>> environments = new HashMap<>();
   final List<Listener> listeners = new ArrayList<>();
   final List<Connection> connections = new ArrayList<>();
-  final List<Connection> attempts = new ArrayList<>();
 
   private final Map<String, RunningProcess> byInode = new HashMap<>();
 
@@ -92,8 +90,6 @@ public final class ProcessSnapshot {
       }
     } else if (cells[3].equals(ESTABLISHED)) {
       connections.add(new Connection(endpoint(cells[1]), endpoint(cells[2]), process));
-    } else if (cells[3].equals(SYN_SENT)) {
-      attempts.add(new Connection(endpoint(cells[1]), endpoint(cells[2]), process));
     }
   }
 

@@ -39,11 +39,6 @@ public final class RunningPatroni {
       Optional<Credentials> login,
       Optional<ClientTls> tls,
       Optional<String> token) {
-    /** Without a token. */
-    public Store(
-        String section, List<String> hosts, Optional<Credentials> login, Optional<ClientTls> tls) {
-      this(section, hosts, login, tls, Optional.empty());
-    }
 
     /** Without the token, and the hosts, which may contain a password. */
     @Override

@@ -28,9 +28,6 @@ public interface RunningService {
   /** The established TCP connections of its own processes, in both directions. */
   List<Connection> connections();
 
-  /** The connections that its processes have requested, and to which nothing has answered yet. */
-  List<Connection> attempts();
-
   /** The variables with which the engine started the container. */
   Map<String, String> variables();
 

@@ -33,7 +33,9 @@ import java.util.stream.Stream;
  * Reads the statistics of a user's HAProxy. Its backends and servers may have any names: a backend
  * is identified by the port at which clients enter it, and a server by its address.
  */
-public final class HaproxyProbe implements ProxyProbe {
+public record HaproxyProbe(
+    Source source, List<Backend> backends, Function<String, Optional<NodeName>> nodeAt)
+    implements ProxyProbe {
   private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
   private static final Duration RELAY_LIMIT = Duration.ofSeconds(5);
   private static final Duration RELAY_POLL = Duration.ofMillis(50);
@@ -52,17 +54,6 @@ public final class HaproxyProbe implements ProxyProbe {
    */
   public record Backend(
       String purpose, String name, Map<String, NodeName> nodes, boolean usesAllBackups) {}
-
-  private final Source source;
-  private final List<Backend> backends;
-  private final Function<String, Optional<NodeName>> nodeAt;
-
-  public HaproxyProbe(
-      Source source, List<Backend> backends, Function<String, Optional<NodeName>> nodeAt) {
-    this.source = source;
-    this.backends = backends;
-    this.nodeAt = nodeAt;
-  }
 
   /**
    * Empty unless {@code service} runs an HAProxy whose statistics can be read now, and show nodes

@@ -63,11 +63,6 @@ public final class JdbcSessions implements Sessions {
     onReplicas = new WorkloadStatements(prefix, false);
   }
 
-  /** Sessions through the clients' links. Those for a port that the route lacks are refused. */
-  public static Sessions throughLinks(EnvironmentPlan plan, Addresses addresses, Login login) {
-    return throughLinks(plan, addresses, login, Optional.empty());
-  }
-
   /**
    * As {@link #throughLinks(EnvironmentPlan, Addresses, Login)}.
    *

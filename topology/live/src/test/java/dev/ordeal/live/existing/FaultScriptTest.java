@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.environment.plan.DrillFault;
+import dev.ordeal.world.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,7 +138,7 @@ class FaultScriptTest {
     Files.writeString(folder.resolve(file), content.replace(';', '\n') + "\n");
     String check =
         "ORDEAL_ID=1; set -- a b c d\n"
-            + FaultScript.resource("systemd-fault.sh")
+            + TextFiles.resource(FaultScript.class, "systemd-fault.sh")
             + "check_isolation '"
             + folder
             + "'";

@@ -88,11 +88,6 @@ public final class InventedService implements RunningService {
   }
 
   @Override
-  public List<Connection> attempts() {
-    return List.of();
-  }
-
-  @Override
   public Map<String, String> variables() {
     return variables;
   }

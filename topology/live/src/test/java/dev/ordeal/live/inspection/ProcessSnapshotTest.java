@@ -44,9 +44,6 @@ class ProcessSnapshotTest {
     assertThat(snapshot.connections)
         .map(each -> each.local() + " " + each.remote())
         .containsExactly("198.18.0.3:5432 198.18.0.4:49152");
-    assertThat(snapshot.attempts)
-        .map(each -> each.remote().toString())
-        .containsExactly("198.18.0.9:2379");
   }
 
   @Test

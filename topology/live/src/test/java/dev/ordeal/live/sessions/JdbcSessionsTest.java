@@ -63,7 +63,8 @@ class JdbcSessionsTest {
   }
 
   private Sessions sessions(String route) {
-    return JdbcSessions.throughLinks(Copies.plan(folder, "", route), new Loopback(), LOGIN);
+    return JdbcSessions.throughLinks(
+        Copies.plan(folder, "", route), new Loopback(), LOGIN, Optional.empty());
   }
 
   private static Optional<String> landing(Sessions sessions, Entry entry, Duration limit)

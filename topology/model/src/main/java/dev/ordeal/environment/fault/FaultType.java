@@ -1,6 +1,5 @@
 package dev.ordeal.environment.fault;
 
-import dev.ordeal.environment.plan.Capabilities;
 import dev.ordeal.promises.Capability;
 import java.util.List;
 import java.util.Optional;
@@ -150,15 +149,5 @@ public enum FaultType {
       case SQL, EXEC -> Capability.REAL_PROGRAMS;
       case DISTURB_CALLS, STORE_SNAPSHOT -> Capability.SIMULATION;
     };
-  }
-
-  /** Whether it needs an environment with {@code security: on}. */
-  public boolean needsSecurity() {
-    return need() == Capability.SECURITY || need() == Capability.ACCESS_CONTROL;
-  }
-
-  /** Whether the simulation can apply it. */
-  public boolean isSimulated() {
-    return Capabilities.SIMULATED.supports(need());
   }
 }

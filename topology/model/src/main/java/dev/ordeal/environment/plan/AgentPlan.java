@@ -38,25 +38,6 @@ public record AgentPlan(
     later = new TreeSet<>(later);
   }
 
-  /** A plan without tags, in which no agent is replaced during the run. */
-  public AgentPlan(
-      Kind kind,
-      Duration timeToLive,
-      Duration loopWait,
-      Duration retryTimeout,
-      SortedMap<String, String> configuration,
-      SortedMap<String, Kind> except) {
-    this(
-        kind,
-        timeToLive,
-        loopWait,
-        retryTimeout,
-        configuration,
-        except,
-        new TreeMap<>(),
-        new TreeSet<>());
-  }
-
   /** The same plan for nodes whose agent may be replaced by one of {@code kinds}. */
   public AgentPlan replaceableBy(Set<Kind> kinds) {
     return new AgentPlan(
@@ -128,7 +109,9 @@ public record AgentPlan(
         kind.usualLoopWait,
         kind.usualRetryTimeout,
         new TreeMap<>(),
-        new TreeMap<>());
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeSet<>());
   }
 
   /** The agent on one node. */

@@ -1,14 +1,13 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.configuration.ImportedFiles;
+import dev.ordeal.world.TextFiles;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Suggestion;
 import dev.ordeal.yaml.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -171,14 +170,7 @@ public final class EnvironmentLibrary {
   }
 
   private static String shipped(String name) {
-    String resource = "/dev/ordeal/environments/" + name + ".yaml";
-    try (InputStream stream = EnvironmentLibrary.class.getResourceAsStream(resource)) {
-      if (stream == null) {
-        throw new IllegalStateException("not on the class path: " + resource);
-      }
-      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return TextFiles.resource(
+        EnvironmentLibrary.class, "/dev/ordeal/environments/" + name + ".yaml");
   }
 }

@@ -46,39 +46,6 @@ public record EnvironmentPlan(
     parameters = new TreeMap<>(parameters);
   }
 
-  /** A plan without data, in memory. */
-  public EnvironmentPlan(
-      String name,
-      List<NodeName> nodes,
-      Replication replication,
-      StorePlan store,
-      ClientRoute route,
-      AgentPlan agent,
-      SortedMap<String, String> parameters,
-      int diskMegabytes,
-      boolean skewableClocks,
-      EnvironmentKind kind,
-      Images images,
-      ConnectionSecurity security,
-      Optional<PoolerPlan> pooler) {
-    this(
-        name,
-        nodes,
-        replication,
-        store,
-        route,
-        agent,
-        parameters,
-        diskMegabytes,
-        skewableClocks,
-        kind,
-        images,
-        security,
-        pooler,
-        StoragePlan.USUAL,
-        Optional.empty());
-  }
-
   public boolean offers(Capability capability) {
     return kind.capabilities().offers(capability, this);
   }
@@ -163,12 +130,12 @@ public record EnvironmentPlan(
 
   /** The same plan as a copy of {@code file}. */
   EnvironmentPlan copyOf(ComposePlan file) {
-    return with(route, agent, skewableClocks, file, images);
+    return with(store, route, agent, skewableClocks, file, images);
   }
 
   /** The same plan with clocks that {@code skew} can change. */
   public EnvironmentPlan withSkewableClocks() {
-    return with(route, agent, true, kind, images);
+    return with(store, route, agent, true, kind, images);
   }
 
   /** The same plan for nodes whose agent may be replaced by one of {@code kinds}. */
@@ -177,40 +144,26 @@ public record EnvironmentPlan(
   }
 
   EnvironmentPlan withAgent(AgentPlan other) {
-    return with(route, other, skewableClocks, kind, images);
+    return with(store, route, other, skewableClocks, kind, images);
   }
 
   /** The same plan with another route for clients. */
   public EnvironmentPlan withRoute(ClientRoute other) {
-    return with(other, agent, skewableClocks, kind, images);
+    return with(store, other, agent, skewableClocks, kind, images);
   }
 
   /** The same plan with another store. */
   public EnvironmentPlan withStore(StorePlan other) {
-    return new EnvironmentPlan(
-        name,
-        nodes,
-        replication,
-        other,
-        route,
-        agent,
-        parameters,
-        diskMegabytes,
-        skewableClocks,
-        kind,
-        images,
-        security,
-        pooler,
-        storage,
-        virtualAddress);
+    return with(other, route, agent, skewableClocks, kind, images);
   }
 
   /** The same plan with other images. */
   public EnvironmentPlan withImages(Images other) {
-    return with(route, agent, skewableClocks, kind, other);
+    return with(store, route, agent, skewableClocks, kind, other);
   }
 
   private EnvironmentPlan with(
+      StorePlan store,
       ClientRoute route,
       AgentPlan agent,
       boolean skewableClocks,

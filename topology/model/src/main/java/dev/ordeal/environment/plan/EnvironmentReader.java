@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** Reads environment files, and the changes that a scenario makes to an environment. */
@@ -172,7 +173,11 @@ public final class EnvironmentReader {
             2,
             1,
             true,
-            0);
+            0,
+            ProxyPlan.CheckTimes.USUAL,
+            ProxyPlan.Connections.USUAL,
+            Optional.empty(),
+            ProxyOptions.USUAL);
     return new EnvironmentPlan(
         name,
         numbered("node", 3),
@@ -186,6 +191,8 @@ public final class EnvironmentReader {
         new EnvironmentKind.Built(),
         Images.configured(),
         ConnectionSecurity.NONE,
+        Optional.empty(),
+        StoragePlan.USUAL,
         Optional.empty());
   }
 
@@ -199,7 +206,9 @@ public final class EnvironmentReader {
             Duration.ofSeconds(10),
             Duration.ofSeconds(10),
             new TreeMap<>(),
-            new TreeMap<>());
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeSet<>());
     return defaults(name).withAgent(agent);
   }
 

@@ -34,55 +34,6 @@ public record ProxyPlan(
     Connections connections,
     Optional<ImportedProxy> imported,
     ProxyOptions options) {
-  /** With Ordeal's own configuration. */
-  public ProxyPlan(
-      NodeName name,
-      Balance balance,
-      Check check,
-      Duration checkInterval,
-      int fall,
-      int rise,
-      boolean shutdownSessions,
-      long maximumLagBytes,
-      CheckTimes checkTimes,
-      Connections connections) {
-    this(
-        name,
-        balance,
-        check,
-        checkInterval,
-        fall,
-        rise,
-        shutdownSessions,
-        maximumLagBytes,
-        checkTimes,
-        connections,
-        Optional.empty(),
-        ProxyOptions.USUAL);
-  }
-
-  /** With Ordeal's default timeouts for checks and connections. */
-  public ProxyPlan(
-      NodeName name,
-      Balance balance,
-      Check check,
-      Duration checkInterval,
-      int fall,
-      int rise,
-      boolean shutdownSessions,
-      long maximumLagBytes) {
-    this(
-        name,
-        balance,
-        check,
-        checkInterval,
-        fall,
-        rise,
-        shutdownSessions,
-        maximumLagBytes,
-        CheckTimes.USUAL,
-        Connections.USUAL);
-  }
 
   /** The same settings for another proxy. */
   ProxyPlan named(NodeName other) {
@@ -111,7 +62,7 @@ public record ProxyPlan(
    */
   public record CheckTimes(
       Optional<Duration> whileChanging, Optional<Duration> whileDown, Optional<Duration> timeout) {
-    static final CheckTimes USUAL =
+    public static final CheckTimes USUAL =
         new CheckTimes(Optional.empty(), Optional.empty(), Optional.empty());
   }
 
@@ -126,7 +77,7 @@ public record ProxyPlan(
   public record Connections(
       Duration connectTimeout, int retries, boolean redispatch, Duration idleTimeout) {
     /** The idle timeout is long: a silently cut session must hang until its client gives up. */
-    static final Connections USUAL =
+    public static final Connections USUAL =
         new Connections(Duration.ofSeconds(1), 2, true, Duration.ofHours(1));
   }
 

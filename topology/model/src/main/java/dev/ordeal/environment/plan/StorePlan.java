@@ -11,15 +11,6 @@ public record StorePlan(List<NodeName> members, StoreTimers timers) {
     members = List.copyOf(members);
   }
 
-  /** A store of the default kind. */
-  public StorePlan(
-      List<NodeName> members,
-      Duration heartbeatInterval,
-      Duration electionTimeout,
-      boolean preVote) {
-    this(members, new StoreTimers.Etcd(heartbeatInterval, electionTimeout, preVote));
-  }
-
   /** A store of {@code count} members with the default names and timers of its kind. */
   public static StorePlan usual(StoreKind kind, int count) {
     return new StorePlan(kind.members(count), StoreTimers.usual(kind));

@@ -2,6 +2,7 @@ package dev.ordeal.environment.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.plan.ProxyOptions;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.plan.ProxyPlan.Balance;
 import dev.ordeal.environment.plan.ProxyPlan.Check;
@@ -77,7 +78,9 @@ class HaproxyReaderTest {
                 true,
                 0,
                 times(3, 3, 5),
-                new Connections(Duration.ofSeconds(4), 2, false, Duration.ofMinutes(30))));
+                new Connections(Duration.ofSeconds(4), 2, false, Duration.ofMinutes(30)),
+                Optional.empty(),
+                ProxyOptions.USUAL));
     assertThat(read.notes())
         .containsExactly(
             "percona/haproxy.cfg: imported: `primary` for writes, `standbys` for reads, servers 3,"
@@ -142,7 +145,9 @@ class HaproxyReaderTest {
                 false,
                 0,
                 times(1, 1, 1),
-                new Connections(Duration.ofSeconds(5), 3, true, Duration.ofSeconds(30))));
+                new Connections(Duration.ofSeconds(5), 3, true, Duration.ofSeconds(30)),
+                Optional.empty(),
+                ProxyOptions.USUAL));
     assertThat(read.notes().get(2)).contains("TLS (line 23)");
   }
 

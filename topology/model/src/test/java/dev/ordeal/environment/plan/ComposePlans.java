@@ -48,7 +48,8 @@ public final class ComposePlans {
         names("patroni1", "patroni2", "patroni3"),
         new Replication(Replication.Mode.ASYNCHRONOUS, 0, 1_048_576),
         new StorePlan(
-            names("etcd1", "etcd2", "etcd3"), Duration.ofMillis(100), Duration.ofSeconds(1), true),
+            names("etcd1", "etcd2", "etcd3"),
+            new StoreTimers.Etcd(Duration.ofMillis(100), Duration.ofSeconds(1), true)),
         ClientRoute.through(
             List.of(
                 new ProxyPlan(
@@ -59,7 +60,11 @@ public final class ComposePlans {
                     3,
                     2,
                     true,
-                    0))),
+                    0,
+                    ProxyPlan.CheckTimes.USUAL,
+                    ProxyPlan.Connections.USUAL,
+                    Optional.empty(),
+                    ProxyOptions.USUAL))),
         AgentPlan.usual(AgentPlan.Kind.PATRONI),
         new TreeMap<>(),
         1024,
@@ -68,6 +73,8 @@ public final class ComposePlans {
             file, List.of(), Optional.empty(), members, Optional.of("/service/demo/"), logins),
         Images.configured(),
         ConnectionSecurity.NONE,
+        Optional.empty(),
+        StoragePlan.USUAL,
         Optional.empty());
   }
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** Plans for tests, with short timeouts. */
@@ -36,7 +37,9 @@ public final class Plans {
         name,
         names("node", 3),
         replication,
-        new StorePlan(names("etcd", 3), Duration.ofMillis(50), Duration.ofMillis(500), true),
+        new StorePlan(
+            names("etcd", 3),
+            new StoreTimers.Etcd(Duration.ofMillis(50), Duration.ofMillis(500), true)),
         ClientRoute.through(
             List.of(
                 new ProxyPlan(
@@ -47,20 +50,28 @@ public final class Plans {
                     2,
                     1,
                     true,
-                    0))),
+                    0,
+                    ProxyPlan.CheckTimes.USUAL,
+                    ProxyPlan.Connections.USUAL,
+                    Optional.empty(),
+                    ProxyOptions.USUAL))),
         new AgentPlan(
             AgentPlan.Kind.PATRONI,
             Duration.ofSeconds(20),
             Duration.ofSeconds(1),
             Duration.ofSeconds(5),
             new TreeMap<>(),
-            new TreeMap<>()),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeSet<>()),
         new TreeMap<>(),
         256,
         false,
         new EnvironmentKind.Built(),
         Images.configured(),
         ConnectionSecurity.NONE,
+        Optional.empty(),
+        StoragePlan.USUAL,
         Optional.empty());
   }
 

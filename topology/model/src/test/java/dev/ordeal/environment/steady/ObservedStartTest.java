@@ -9,6 +9,7 @@ import dev.ordeal.environment.Wait;
 import dev.ordeal.environment.plan.ComposePlans;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Replication;
+import dev.ordeal.environment.plan.StoragePlan;
 import dev.ordeal.environment.running.Baseline;
 import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.names.NodeName;
@@ -93,7 +94,9 @@ class ObservedStartTest {
                 PLAN.kind(),
                 PLAN.images(),
                 PLAN.security(),
-                PLAN.pooler()));
+                PLAN.pooler(),
+                StoragePlan.USUAL,
+                Optional.empty()));
   }
 
   @ParameterizedTest

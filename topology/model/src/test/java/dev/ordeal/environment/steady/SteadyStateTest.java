@@ -6,6 +6,7 @@ import dev.ordeal.environment.plan.ClientRoute;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.Plans;
+import dev.ordeal.environment.plan.ProxyOptions;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.running.Probes.ClusterView;
 import dev.ordeal.environment.running.Probes.ProxyLine;
@@ -124,7 +125,11 @@ class SteadyStateTest {
             1,
             1,
             true,
-            0);
+            0,
+            ProxyPlan.CheckTimes.USUAL,
+            ProxyPlan.Connections.USUAL,
+            Optional.empty(),
+            ProxyOptions.USUAL);
     plan = plan.withRoute(ClientRoute.through(List.of(first, second)));
     var views =
         Map.of(

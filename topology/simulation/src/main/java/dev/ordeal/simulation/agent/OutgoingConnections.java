@@ -11,18 +11,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Connections of the agent and its tools to servers of other nodes. */
-final class OutgoingConnections {
+record OutgoingConnections(SimulatedWorld world, Network network, OsProcess process) {
   static final Duration LIMIT = Duration.ofSeconds(3);
-
-  private final SimulatedWorld world;
-  private final Network network;
-  private final OsProcess process;
-
-  OutgoingConnections(SimulatedWorld world, Network network, OsProcess process) {
-    this.world = world;
-    this.network = network;
-    this.process = process;
-  }
 
   String host() {
     return process.host().name();

@@ -156,11 +156,6 @@ public final class SimulatedGuardian implements GuardianControl {
     return deadline != NONE && server.isAlive();
   }
 
-  @Override
-  public boolean isWatching() {
-    return process.runs();
-  }
-
   /** The machine loses power, or its processes are killed. */
   public void end() {
     process.vanish();

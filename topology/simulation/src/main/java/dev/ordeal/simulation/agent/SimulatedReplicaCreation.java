@@ -18,32 +18,19 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Simulates pg_basebackup and pg_rewind. */
-final class SimulatedReplicaCreation {
+/**
+ * Simulates pg_basebackup and pg_rewind.
+ *
+ * @param servers the servers of all nodes, by name
+ */
+record SimulatedReplicaCreation(
+    SimulatedWorld world,
+    SimulatedServer server,
+    Function<String, SimulatedServer> servers,
+    OutgoingConnections connections,
+    DelaySampler delays) {
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(60);
   private static final long CHECK_INTERVAL_NANOS = 100_000_000;
-
-  private final SimulatedWorld world;
-  private final SimulatedServer server;
-  private final Function<String, SimulatedServer> servers;
-  private final OutgoingConnections connections;
-  private final DelaySampler delays;
-
-  /**
-   * @param servers the servers of all nodes, by name
-   */
-  SimulatedReplicaCreation(
-      SimulatedWorld world,
-      SimulatedServer server,
-      Function<String, SimulatedServer> servers,
-      OutgoingConnections connections,
-      DelaySampler delays) {
-    this.world = world;
-    this.server = server;
-    this.servers = servers;
-    this.connections = connections;
-    this.delays = delays;
-  }
 
   /**
    * Replaces all data by a copy of {@code source}, once that accepts a connection.

@@ -35,7 +35,7 @@ final class ConsulInspection extends RaftInspection<ConsulServer> {
   @Override
   protected void readAt(ConsulServer server, String key, Consumer<Optional<Entry>> answer) {
     server.handle(
-        new Request.Query(SimulatedConsul.key(key), Consistency.CONSISTENT),
+        new Request.Query(SimulatedConsul.key(key), Consistency.CONSISTENT, 0, Duration.ZERO),
         response ->
             answer.accept(
                 response instanceof ConsulResponse.Listed(Listing listing)

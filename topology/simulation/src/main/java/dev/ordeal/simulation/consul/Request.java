@@ -13,12 +13,7 @@ sealed interface Request {
    * @param index 0, or the index that the listing must exceed to end the wait
    */
   record Query(String prefix, Consistency consistency, long index, Duration longestWait)
-      implements Request {
-    /** A query that does not block. */
-    Query(String prefix, Consistency consistency) {
-      this(prefix, consistency, 0, Duration.ZERO);
-    }
-  }
+      implements Request {}
 
   record Transact(List<Operation> operations) implements Request {
     boolean onlyChecks() {

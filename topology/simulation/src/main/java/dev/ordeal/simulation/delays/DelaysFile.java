@@ -1,9 +1,6 @@
 package dev.ordeal.simulation.delays;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.ordeal.world.TextFiles;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +28,7 @@ public record DelaysFile(String measured, String machine, Delays microseconds) {
   }
 
   private static DelaysFile read() {
-    try (InputStream data = DelaysFile.class.getResourceAsStream("delays.json")) {
-      if (data == null) {
-        throw new IllegalStateException("delays.json is not on the class path");
-      }
-      return parse(new String(data.readAllBytes(), StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return parse(TextFiles.resource(DelaysFile.class, "delays.json"));
   }
 
   /**

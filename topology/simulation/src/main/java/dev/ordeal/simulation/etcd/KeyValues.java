@@ -27,10 +27,6 @@ final class KeyValues {
   /** The result of an applied entry. */
   record Applied(EtcdResponse answer, List<Change> changes) {}
 
-  long revision() {
-    return revision;
-  }
-
   boolean knows(long lease) {
     return leases.containsKey(lease);
   }

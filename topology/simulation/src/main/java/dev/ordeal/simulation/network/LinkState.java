@@ -92,10 +92,6 @@ public final class LinkState {
     return jitterNanos;
   }
 
-  long bytesPerSecond() {
-    return bytesPerSecond;
-  }
-
   /** The transfer time of {@code bytes}, without the latency. */
   long transferNanos(int bytes) {
     long nanos = bytesPerSecond > 0 ? bytes * 1_000_000_000L / bytesPerSecond : 0;

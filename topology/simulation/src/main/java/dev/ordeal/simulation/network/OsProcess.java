@@ -24,10 +24,6 @@ public final class OsProcess {
     return host;
   }
 
-  public String name() {
-    return name;
-  }
-
   public boolean isDead() {
     return dead;
   }

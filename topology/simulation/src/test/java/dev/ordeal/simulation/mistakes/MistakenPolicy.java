@@ -76,7 +76,7 @@ final class MistakenPolicy {
   private static Decision raceAnyway(Observation seen, Decision original) {
     boolean free = seen.storeReachable() && seen.store().leader().isEmpty();
     boolean mayRace = free && seen.server().isReplica() && seen.lease().id().isPresent();
-    return mayRace && original.isNothing() && original.rule().equals("leader-race")
+    return mayRace && original.actions().isEmpty() && original.rule().equals("leader-race")
         ? new Decision(
             original.rule(),
             "takes the key",

@@ -1,8 +1,11 @@
-package dev.ordeal.containers.engine;
+package dev.ordeal.benchmarks;
 
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.MemoryStatsConfig;
 import com.github.dockerjava.api.model.Statistics;
+import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.engine.PartUse;
 import dev.ordeal.environment.EnvironmentFailed;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Queries the container engine for the resource use of containers. */
-public final class PartUses {
+final class PartUses {
   private PartUses() {}
 
   /**
@@ -21,7 +24,7 @@ public final class PartUses {
    *
    * @throws EnvironmentFailed when the engine returns no statistics
    */
-  public static List<PartUse> now(ContainerEngine engine, List<MemberContainer> containers) {
+  static List<PartUse> now(ContainerEngine engine, List<MemberContainer> containers) {
     List<Answer> requests = new ArrayList<>();
     for (MemberContainer container : containers) {
       requests.add(engine.client().statsCmd(container.id()).withNoStream(true).exec(new Answer()));
