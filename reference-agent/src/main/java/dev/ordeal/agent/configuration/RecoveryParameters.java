@@ -5,8 +5,8 @@ import dev.ordeal.agent.policy.model.DynamicSettings;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -37,24 +37,13 @@ public final class RecoveryParameters {
           "recovery_target_xid",
           "promote_trigger_file");
 
-  /**
-   * The values with which a replica follows the latest timeline to its end. They are PostgreSQL's
-   * defaults, and a running server can neither change them nor have them removed from its files.
-   */
-  public static final Map<String, String> WITHOUT_TARGET =
-      Map.of(
+  private static final List<String> TARGETS =
+      List.of(
           "recovery_target",
-          "",
           "recovery_target_lsn",
-          "",
           "recovery_target_name",
-          "",
           "recovery_target_time",
-          "",
-          "recovery_target_timeline",
-          "latest",
-          "recovery_target_xid",
-          "");
+          "recovery_target_xid");
 
   private static final Pattern NAME = Pattern.compile("\\s*([A-Za-z_]+)\\s*=?.*");
 
@@ -99,6 +88,17 @@ public final class RecoveryParameters {
     parameters.put(
         "primary_slot_name",
         source.filter(each -> settings.slots().used()).flatMap(Source::slot).orElse(""));
+    return parameters;
+  }
+
+  /**
+   * The values with which a replica follows the latest timeline to its end. They are PostgreSQL's
+   * defaults, and a running server can neither change them nor have them removed from its files.
+   */
+  public static SortedMap<String, String> withoutTarget() {
+    SortedMap<String, String> parameters = new TreeMap<>();
+    parameters.put("recovery_target_timeline", "latest");
+    TARGETS.forEach(target -> parameters.put(target, ""));
     return parameters;
   }
 

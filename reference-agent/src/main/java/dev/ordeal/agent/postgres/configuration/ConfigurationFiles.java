@@ -59,11 +59,12 @@ public final class ConfigurationFiles implements ConfigurationWriter {
       if (replica) {
         values.putAll(recovery(dynamic, upstream));
         // Only where needed: without them after a promotion, each reload would report errors.
-        RecoveryParameters.WITHOUT_TARGET.forEach((name, value) -> {
-          if (IncludedFiles.set(included(), name)) {
-            values.put(name, value);
-          }
-        });
+        RecoveryParameters.withoutTarget()
+            .forEach((name, value) -> {
+              if (IncludedFiles.set(included(), name)) {
+                values.put(name, value);
+              }
+            });
       }
       boolean changed = writeMain(values);
       changed |= writeRules(settings.hostRules(), dynamic.postgresql().hba());
