@@ -60,9 +60,6 @@ final class TrialConsistency {
         trial.promises().values().stream()
             .map(Found::outcome)
             .reduce(trial.completed() ? Outcome.PASS : Outcome.INCONCLUSIVE, Outcome::worse);
-    if (trial.outcome() == Outcome.PASS && !trial.words().isEmpty()) {
-      return Optional.of("is recorded as held, but explains why it did not hold");
-    }
     return worst == trial.outcome()
         ? Optional.empty()
         : Optional.of(
@@ -98,7 +95,9 @@ final class TrialConsistency {
         return Optional.of("has two different figures for " + promise.name());
       }
     }
-    return Optional.empty();
+    return trial.outcome() == Outcome.PASS && !trial.words().isEmpty()
+        ? Optional.of("is recorded as held, but explains why it did not hold")
+        : Optional.empty();
   }
 
   /**
