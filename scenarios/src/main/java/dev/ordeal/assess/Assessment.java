@@ -1,14 +1,19 @@
 package dev.ordeal.assess;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.FailureResult;
+import dev.ordeal.assess.failures.Forecast;
 import dev.ordeal.assess.failures.RecoveryObjective;
 import dev.ordeal.assess.failures.StandardFailure;
+import dev.ordeal.assess.input.Patch;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.trials.SkippedScenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -21,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param planned the number of failures that apply
  * @param advised the runs with all advice applied together
  * @param reference the same under the reference agent
+ * @param review absent before format 3, as are {@code change} and {@code series}
  */
 public record Assessment(
     int schema,
@@ -34,14 +40,49 @@ public record Assessment(
     List<SkippedScenario> skipped,
     List<Weakness> weaknesses,
     List<FailureResult> advised,
-    List<FailureResult> reference) {
+    List<FailureResult> reference,
+    Optional<Forecasts> review,
+    Optional<Change> change,
+    Optional<Series> series) {
   public static final String FILE = "assessment.json";
-  static final int SCHEMA = 2;
+  static final int SCHEMA = 3;
 
   /**
    * @param notes what was imported from the files, and what was not
    */
   public record Tested(String cluster, List<String> assumptions, List<String> notes) {}
+
+  /**
+   * What the settings predict for each failure.
+   *
+   * @param isAlone whether no failure is run
+   * @param isComplete whether all settings that the rules read were known
+   * @param advised with all advice applied together
+   */
+  public record Forecasts(
+      boolean isAlone, boolean isComplete, List<Forecast> asIs, List<Forecast> advised) {}
+
+  /**
+   * All advice together, without secrets.
+   *
+   * @param command for the dynamic settings of a running cluster; may be blank
+   * @param apply the command that applies the patch; blank if none was written
+   */
+  public record Change(
+      String shown, String command, String apply, List<Patch.Omission> omissions) {}
+
+  /**
+   * @param cluster its name
+   * @param earlier the finished assessments of that cluster in the same folder, the oldest first
+   */
+  public record Series(String cluster, Instant date, List<Earlier> earlier) {}
+
+  /**
+   * @param folder relative to that of this assessment
+   * @param worstOutage as it was shown
+   */
+  public record Earlier(
+      Instant date, String folder, Outcome outcome, String worstOutage, String headline) {}
 
   /**
    * @param path the file, or its folder
@@ -71,9 +112,30 @@ public record Assessment(
 
   /** Of the cluster as it is. */
   public Outcome outcome() {
+    if (weaknesses.stream().anyMatch(each -> review.isPresent() && each.misses(objective))) {
+      return Outcome.FAIL;
+    }
+    boolean isOpen = isReviewOnly() ? !review.orElseThrow().isComplete : results.size() < planned;
     return results.stream()
         .map(FailureResult::outcome)
-        .reduce(results.size() < planned ? Outcome.INCONCLUSIVE : Outcome.PASS, Outcome::worse);
+        .reduce(isOpen ? Outcome.INCONCLUSIVE : Outcome.PASS, Outcome::worse);
+  }
+
+  @JsonIgnore
+  public boolean isReviewOnly() {
+    return review.filter(Forecasts::isAlone).isPresent();
+  }
+
+  public List<Forecast> forecasts() {
+    return review.map(Forecasts::asIs).orElse(List.of());
+  }
+
+  /** Whether a harm of {@code weakness} follows from the settings. */
+  boolean predicts(Weakness weakness) {
+    return forecasts().stream()
+        .anyMatch(each ->
+            each.harms().stream()
+                .anyMatch(harm -> weakness.findings().contains(new Finding(each.failure(), harm))));
   }
 
   Optional<FailureResult> result(StandardFailure failure) {

@@ -1,5 +1,6 @@
 package dev.ordeal.assess;
 
+import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.FailureScenarios;
 import dev.ordeal.assess.failures.Harm;
@@ -37,17 +38,24 @@ public final class AssessmentFiles {
     AtomicFile.save(folder.resolve(Assessment.FILE), assessment.json() + "\n");
   }
 
-  static void writeNextSteps(Assessment assessment, Subject subject, Path folder)
+  /** Writes the patch for the advice of {@code weaknesses}; empty if they have none. */
+  static Optional<Assessment.Change> writePatch(
+      List<Weakness> weaknesses, Subject subject, Path folder) throws IOException {
+    var patch = new Patch(subject, Review.settings(weaknesses));
+    Patch.Written written = patch.write(folder.resolve(PATCH));
+    return Optional.of(
+            new Assessment.Change(
+                patch.shown(), patch.command(), written.command(), written.omissions()))
+        .filter(_ -> !Review.settings(weaknesses).isEmpty());
+  }
+
+  static void writeObjective(Assessment assessment, Subject subject, Path folder)
       throws IOException {
-    var patch =
-        new Patch(
-            subject,
-            assessment.weaknesses().stream().flatMap(each -> each.settings().stream()).toList());
-    patch.write(folder.resolve(PATCH));
     List<FailureResult> survived =
         assessment.best().stream()
             .filter(result ->
                 result.exactOutage().isPresent()
+                    && !result.failure().isTargeted()
                     && List.of(Harm.TOO_SLOW, Harm.AT_RISK).containsAll(result.harms()))
             .toList();
     if (!survived.isEmpty()) {

@@ -1,17 +1,15 @@
 package dev.ordeal.assess;
 
 import dev.ordeal.assess.advice.Weakness;
-import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.checks.Outcome;
-import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.pages.Html;
 import dev.ordeal.pages.PageFrame;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Renders an assessment as an HTML page. Its first screen has the verdict, the worst weakness and
- * what to change.
+ * Renders an assessment as an HTML page. Its first screen has the verdict, the worst figures and
+ * the changes that matter most.
  */
 final class AssessmentPage {
   private final AssessmentText text;
@@ -24,81 +22,99 @@ final class AssessmentPage {
   }
 
   String html() {
+    AssessmentSummary summary = text.summary();
+    Outcome outcome = assessment.finished() ? assessment.outcome() : Outcome.INCONCLUSIVE;
     html.append(
-        "<header class=\"%s\">%s%s</header>\n"
+        "<header class=\"%s\">%s<dl class=\"safety\">\n"
             .formatted(
-                style(
-                    assessment.outcome(),
-                    !assessment.weaknesses().isEmpty() || text.lostWrites() > 0),
-                Html.element("h1", text.headline()),
-                Html.paragraph(assessment.tested().cluster())));
+                style(outcome, !assessment.weaknesses().isEmpty() || summary.lostWrites() > 0),
+                Html.element("h1", summary.headline())));
+    summary.facts().forEach((name, value) -> html.append(Html.definition(name, value)));
+    html.append("</dl></header>\n");
     list("Against the baseline", text.comparison());
+    if (!summary.mostImportant().isEmpty()) {
+      html.append(Html.heading("What to change first")).append("<ol>\n");
+      summary.mostImportant().forEach(this::change);
+      html.append("</ol>\n");
+    }
+    text.tables().measured().forEach(this::table);
+    list("The price of the advice", text.sideEffects());
+    text.tables().predicted().forEach(this::table);
     if (!assessment.weaknesses().isEmpty()) {
-      html.append(Html.heading("Weaknesses, the worst first"));
-      if (text.hasPatch()) {
-        html.append(
-            "<p><a href=\"%1$s\">%1$s</a> %2$s</p>\n"
-                .formatted(AssessmentFiles.PATCH, AssessmentText.ABOUT_PATCH));
-      }
-      html.append("<ol>\n");
+      html.append(Html.heading("All weaknesses, the worst first")).append("<ol>\n");
       assessment.weaknesses().forEach(this::weakness);
       html.append("</ol>\n");
     }
-    text.tables().forEach(this::table);
-    list("The price of the advice", text.sideEffects());
+    if (!text.change().isEmpty()) {
+      html.append(Html.heading("Making the changes"));
+    }
+    for (AssessmentText.Step step : text.change()) {
+      html.append("<p>%s</p>\n".formatted(prose(step.sentence())))
+          .append(step.code().isEmpty() ? "" : Html.element("pre", step.code()));
+    }
     list("Limits", text.limits());
     list("Assumed", assessment.tested().assumptions());
     list("Your files", assessment.tested().notes());
     return PageFrame.of(
-        text.headline(),
+        summary.headline(),
         PageFrame.resource(AssessmentPage.class, "assessment.css"),
         html.toString());
   }
 
+  private void change(Weakness weakness) {
+    html.append(
+        "<li><p><b>%s</b> %s</p><small>%s</small></li>\n"
+            .formatted(
+                prose(weakness.advice().orElseThrow().change()),
+                proof(weakness),
+                prose(weakness.sentence())));
+  }
+
   private void weakness(Weakness weakness) {
-    html.append("<li><p><b>").append(prose(weakness.sentence())).append("</b></p>\n");
+    html.append("<li><p><b>%s</b></p>\n".formatted(prose(weakness.sentence())));
     weakness
         .advice()
-        .ifPresent(advice -> {
-          html.append(
-              "<p>%s <span class=\"%s\">%s</span></p>\n"
-                  .formatted(
-                      prose(advice.change()),
-                      weakness.confirmed() ? "held" : "inconclusive",
-                      prose(weakness.proof())));
-          html.append(
-              advice.price().isEmpty()
-                  ? ""
-                  : "<p><small>Price: " + prose(advice.price()) + "</small></p>\n");
-        });
-    String code = (weakness.diff() + "\n" + weakness.command()).strip();
-    if (!code.isEmpty()) {
-      html.append(Html.element("pre", code));
-    }
+        .ifPresent(advice ->
+            html.append("<p>%s %s</p>\n".formatted(prose(advice.change()), proof(weakness)))
+                .append(
+                    advice.price().isEmpty()
+                        ? ""
+                        : "<small>Price: " + prose(advice.price()) + "</small>\n"));
+    weakness
+        .source()
+        .ifPresent(source ->
+            html.append(
+                "<small>A %s of the rule <a href=\"%s\">%s</a></small>"
+                    .formatted(
+                        text.kind(weakness), Html.text(source), Html.text(weakness.rule()))));
     html.append("</li>\n");
   }
 
-  private void table(AssessmentText.Table table) {
+  private static String proof(Weakness weakness) {
+    return "<span class=\"%s\">%s</span>"
+        .formatted(weakness.confirmed() ? "held" : "inconclusive", prose(weakness.proof()));
+  }
+
+  private void table(AssessmentTables.Table table) {
     html.append(Html.heading(table.title().replace("->", "→")))
         .append("<div class=\"table\"><table>\n<tr>");
-    AssessmentText.COLUMNS.forEach(column -> html.append(Html.element("th", column)));
-    for (AssessmentText.Row row : table.rows()) {
-      FailureResult result = row.result();
-      html.append(
-          "</tr>\n<tr><td><a href=\"%s\">%s</a></td>"
-              .formatted(
-                  PageFrame.link(result.run() + "/" + RunFolder.PAGE),
-                  Html.text(result.failure().title())));
-      row.cells()
-          .subList(1, row.cells().size() - 1)
-          .forEach(cell -> html.append(Html.element("td", cell.replace("->", "→"))));
-      html.append(
-          Html.element(
-              "td",
-              style(
-                  result.outcome(),
-                  !result.harms().isEmpty() || result.lostWrites().orElse(0L) > 0),
-              row.cells().getLast()));
+    table.columns().forEach(column -> html.append(Html.element("th", column)));
+    int verdict = Math.max(table.columns().indexOf("result"), table.columns().indexOf("verdict"));
+    for (AssessmentTables.Row row : table.rows()) {
+      String label = Html.text(row.label());
+      html.append("</tr>\n<tr><td>")
+          .append(
+              row.link()
+                  .map(link -> "<a href=\"%s\">%s</a>".formatted(PageFrame.link(link), label))
+                  .orElse(label))
+          .append("</td>");
+      for (int i = 1; i < row.cells().size(); i++) {
+        String cell = row.cells().get(i).replace("->", "→");
+        html.append(
+            i == verdict
+                ? Html.element("td", style(row.outcome(), row.hasWarning()), cell)
+                : Html.element("td", cell));
+      }
     }
     html.append("</tr>\n</table></div>\n");
   }

@@ -1,200 +1,120 @@
 package dev.ordeal.assess;
 
-import dev.ordeal.assess.advice.Finding;
+import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.Harm;
-import dev.ordeal.assess.failures.RecoveryObjective;
 import dev.ordeal.assess.failures.Timings;
-import dev.ordeal.checks.Outcome;
 import dev.ordeal.trials.SkippedScenario;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The sentences and tables of an assessment, which the terminal, the page and the Markdown share.
- * Code is in backticks.
+ * The sentences of an assessment, which the terminal, the page and the Markdown share. Code is in
+ * backticks.
  *
  * @param comparison the lines about a baseline
  */
 public record AssessmentText(Assessment assessment, List<String> comparison) {
-  public static final List<String> COLUMNS =
-      List.of(
-          "failure",
-          "without writes",
-          "worst case",
-          "lost writes",
-          "two primaries",
-          "recovers",
-          "result");
-
-  /** Follows the name of the patch file. */
-  static final String ABOUT_PATCH =
-      "has all changes below, and its first line says where to apply it. To apply them one by one"
-          + " instead, keep their order: each counts its lines after those above it.";
-
-  private static final String UNKNOWN = "unknown";
-
-  public record Table(String title, List<Row> rows) {}
-
-  public record Row(FailureResult result, List<String> cells) {}
-
-  /** The verdict, followed by any loss of writes, even one that the objective allows. */
-  public String headline() {
-    long lost = lostWrites();
-    boolean isLowerBound =
-        assessment.results().stream()
-            .anyMatch(
-                each -> each.lostWrites().isEmpty() || each.lostWritesAtLeast().orElse(false));
-    return verdict()
-        + (lost == 0
-            ? ""
-            : "; %s%d acknowledged %s lost"
-                .formatted(atLeast(isLowerBound), lost, lost == 1 ? "write was" : "writes were"));
+  public AssessmentSummary summary() {
+    return new AssessmentSummary(assessment);
   }
 
-  /** In all runs of the cluster as it is. */
-  long lostWrites() {
-    return assessment.results().stream()
-        .flatMap(each -> each.lostWrites().stream())
-        .mapToLong(count -> count)
-        .sum();
+  public AssessmentTables tables() {
+    return new AssessmentTables(assessment);
   }
 
-  private static String atLeast(boolean isLowerBound) {
-    return isLowerBound ? "at least " : "";
+  /** {@code weakness} or {@code warning}, by whether it decides the verdict. */
+  public String kind(Weakness weakness) {
+    return weakness.misses(assessment.objective()) ? "weakness" : "warning";
   }
 
-  /** Whether {@value AssessmentFiles#PATCH} was written. */
-  boolean hasPatch() {
-    return assessment.finished()
-        && assessment.weaknesses().stream().anyMatch(each -> !each.diff().isEmpty());
-  }
+  /** Code with the sentence that introduces it; the code may be blank. */
+  public record Step(String sentence, String code) {}
 
-  private String verdict() {
-    long missed = count(Outcome.FAIL);
-    int all = assessment.planned();
-    String failures = all == 1 ? "1 failure" : all + " failures";
-    RecoveryObjective objective = assessment.objective();
-    if (assessment.results().size() < all) {
-      return "Unfinished after %d of %s%s"
-          .formatted(
-              assessment.results().size(),
-              failures,
-              missed > 0 ? ", of which " + missed + " failed" : "");
-    }
-    if (assessment.outcome() == Outcome.INCONCLUSIVE) {
-      return "Inconclusive in %d of %s".formatted(count(Outcome.INCONCLUSIVE), failures);
-    }
-    if (!objective.exists()) {
-      int found = assessment.weaknesses().size();
-      return "%s in %s; no objective was given"
-          .formatted(
-              found == 0 ? "No weakness" : found == 1 ? "1 weakness" : found + " weaknesses",
-              failures);
-    }
-    return missed > 0
-        ? "Objective (%s) missed in %d of %s".formatted(objective.text(), missed, failures)
-        : "Objective (%s) met in %s%s"
-            .formatted(
-                objective.text(),
-                failures,
-                assessment.weaknesses().isEmpty() ? "" : ", but with weaknesses");
-  }
-
-  private long count(Outcome outcome) {
-    return assessment.results().stream().filter(each -> each.outcome() == outcome).count();
-  }
-
-  public List<Table> tables() {
-    return Stream.of(
-            new Table(
-                "The cluster as it is",
-                assessment.results().stream().map(each -> new Row(each, cells(each))).toList()),
-            changed("With all advice, on a copy (before -> after)", assessment.advised()),
-            changed(
-                "With the advice and Ordeal's reference agent, at a ttl of 10 s (before -> after)",
-                assessment.reference()))
-        .filter(table -> !table.rows.isEmpty())
-        .toList();
-  }
-
-  private Table changed(String title, List<FailureResult> results) {
-    return new Table(
-        title,
-        results.stream()
-            .map(result -> {
-              List<String> after = cells(result);
-              List<String> before = cells(assessment.result(result.failure()).orElse(result));
-              return new Row(
-                  result,
-                  IntStream.range(0, after.size())
-                      .mapToObj(i ->
-                          i == after.size() - 1 || before.get(i).equals(after.get(i))
-                              ? after.get(i)
-                              : before.get(i) + " -> " + after.get(i))
-                      .toList());
-            })
-            .toList());
-  }
-
-  /** In the order of {@link #COLUMNS}. */
-  public static List<String> cells(FailureResult result) {
-    Function<Boolean, String> answer = yes -> yes ? "yes" : "no";
-    String harms =
-        result.harms().stream()
-            .map(harm -> harm.word().replace('-', ' '))
-            .collect(Collectors.joining(", "));
-    return List.of(
-        result.failure().word(),
-        result.has(Harm.NO_WRITES) ? "until repair" : result.outageText().orElse(UNKNOWN),
-        result.worstCase().map(Timings::text).orElse("-"),
-        result
-            .lostWrites()
-            .map(count -> atLeast(result.lostWritesAtLeast().orElse(false)) + count)
-            .orElse(UNKNOWN),
-        result.twoPrimaries().map(answer).orElse(UNKNOWN),
-        result.recovered().map(answer).orElse(UNKNOWN),
-        result.outcome() == Outcome.INCONCLUSIVE
-            ? "inconclusive"
-            : !harms.isEmpty() ? harms : result.outcome() == Outcome.PASS ? "ok" : "failed");
+  /** How to make all changes. */
+  public List<Step> change() {
+    List<Step> steps = new ArrayList<>();
+    assessment
+        .change()
+        .ifPresent(change -> {
+          if (!change.shown().isBlank()) {
+            steps.add(new Step("All advice changes these lines:", change.shown().stripTrailing()));
+          }
+          if (!change.apply().isEmpty()) {
+            steps.add(
+                new Step(
+                    "`%s` has them with their context, which can include passwords, so do not share it. To apply it:"
+                        .formatted(AssessmentFiles.PATCH),
+                    change.apply()));
+          }
+          if (!change.command().isEmpty()) {
+            steps.add(
+                new Step(
+                    "A running cluster takes its dynamic settings not from files, but from this command:",
+                    change.command()));
+          }
+          change
+              .omissions()
+              .forEach(each ->
+                  steps.add(
+                      new Step(
+                          "The patch leaves out `%s`, because %s."
+                              .formatted(each.what(), each.reason()),
+                          "")));
+        });
+    return steps;
   }
 
   /** What the advice was measured to cost. */
   public List<String> sideEffects() {
     List<String> lines = new ArrayList<>();
-    Finding.in(assessment.advised()).stream()
-        .filter(finding ->
-            finding.harm() != Harm.AT_RISK && !Finding.in(assessment.results()).contains(finding))
+    new Proof(assessment.results(), assessment.advised())
+        .newHarms()
         .forEach(finding ->
             lines.add(
                 "Seen only with the advice: when %s, %s."
                     .formatted(finding.failure().title(), finding.harm().clause())));
-    commitTime(assessment.results())
-        .ifPresent(before ->
-            commitTime(assessment.advised())
-                .ifPresent(after ->
-                    lines.add(
-                        String.format(
-                            Locale.ROOT,
-                            "A commit took %.1f ms before and %.1f ms with the advice, without real"
-                                + " disks and networks.",
-                            before * 1e3,
-                            after * 1e3))));
+    price(each ->
+            each.exactOutage()
+                .filter(_ -> each.failure().waitsForLease() && !each.has(Harm.NO_WRITES)))
+        .ifPresent(times ->
+            lines.add(
+                "A failover took %s before and %s with the advice."
+                    .formatted(Timings.text(times.before), Timings.text(times.after))));
+    price(FailureResult::commitTime)
+        .ifPresent(times ->
+            lines.add(
+                String.format(
+                    Locale.ROOT,
+                    "A commit took %.1f ms before and %.1f ms with the advice, without real disks and networks.",
+                    times.before * 1e3,
+                    times.after * 1e3)));
     return lines;
   }
 
-  private static OptionalDouble commitTime(List<FailureResult> results) {
+  private record Price(double before, double after) {}
+
+  private Optional<Price> price(Function<FailureResult, Optional<Double>> figure) {
+    return mean(assessment.results(), figure)
+        .flatMap(
+            before -> mean(assessment.advised(), figure).map(after -> new Price(before, after)));
+  }
+
+  private static Optional<Double> mean(
+      List<FailureResult> results, Function<FailureResult, Optional<Double>> figure) {
     return results.stream()
-        .flatMap(each -> each.commitTime().stream())
+        .flatMap(each -> figure.apply(each).stream())
         .mapToDouble(time -> time)
-        .average();
+        .average()
+        .stream()
+        .boxed()
+        .findFirst();
   }
 
   /** One line for each reason. */
@@ -207,15 +127,19 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
                 Collectors.mapping(SkippedScenario::scenario, Collectors.joining(", "))))
         .entrySet()
         .stream()
-        .map(each -> "Not run: %s (%s).".formatted(each.getValue(), each.getKey()))
+        .map(each ->
+            "Not %s: %s (%s)."
+                .formatted(
+                    assessment.isReviewOnly() ? "reviewed" : "run", each.getValue(), each.getKey()))
         .toList();
   }
 
   public List<String> limits() {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "Each row is one run, and so a sample. The worst case follows from the settings; the crash"
-            + " recovery and replay of a busy database add to it.");
+        (assessment.results().isEmpty() ? "" : "Each row is one run, and so a sample. ")
+            + "The worst case follows from the settings; the crash recovery and replay of a busy"
+            + " database add to it.");
     lines.addAll(skipped());
     String untested =
         assessment.results().stream()
@@ -225,9 +149,8 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
     if (!untested.isEmpty()) {
       lines.add("Not tested: " + untested + ".");
     }
-    tables().stream()
-        .flatMap(table -> table.rows.stream())
-        .map(Row::result)
+    Stream.of(assessment.results(), assessment.advised(), assessment.reference())
+        .flatMap(List::stream)
         .forEach(result ->
             result
                 .remarks()

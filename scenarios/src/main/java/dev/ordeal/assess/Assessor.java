@@ -5,6 +5,7 @@ import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.FailureScenarios;
+import dev.ordeal.assess.failures.Forecast;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.RecoveryObjective;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -24,46 +25,69 @@ import dev.ordeal.trials.OrdealVersion;
 import dev.ordeal.trials.SkippedScenario;
 import dev.ordeal.trials.TrialSeries;
 import dev.ordeal.trials.TrialSet;
+import dev.ordeal.world.World;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Runs an assessment, or the rest of an interrupted one: the failures, then the advice, then the
- * reference agent.
+ * Makes an assessment, or the rest of an interrupted one: the review of the settings, the failures,
+ * the failures with the advice, and what remains under the reference agent.
  */
 public final class Assessor {
   /** The folder of the runs on the unchanged cluster. */
   public static final String AS_IS = "as-is";
 
+  private static final int QUICK = 4;
+  private static final List<Setting> REFERENCE_AGENT =
+      List.of(
+          Setting.topology("agent.kind", "reference"),
+          Setting.topology("agent.ttl", "10s"),
+          Setting.topology("agent.loop-wait", "1s"),
+          Setting.topology("agent.retry-timeout", "4s"));
+
   private final Subject subject;
   private final Request request;
   private final Path folder;
-  private final Progress progress;
   private final String fingerprint;
+  private final FailureSelection selection;
+  private final Assessment.Series series;
+  private final Situation situation;
   private final FailureSeries asIs;
   private final List<FailureResult> results = new ArrayList<>();
   private final List<FailureResult> advised = new ArrayList<>();
   private final List<FailureResult> reference = new ArrayList<>();
-  private final List<Weakness> weaknesses = new ArrayList<>();
+  private Review review;
+  private List<Weakness> weaknesses;
+  private Optional<Assessment.Change> change = Optional.empty();
+
+  /** How far an assessment goes. */
+  public enum Depth {
+    REVIEW,
+    RUNS,
+    RUNS_WITH_ADVICE
+  }
 
   /**
-   * @param most the number of failures after which the others are left out
+   * @param namesFailures whether the user has listed {@code failures} one by one
    * @param mayLoseCommits whether a drill may be built to lose commits of the cluster's users
    */
   public record Request(
       RecoveryObjective objective,
       List<StandardFailure> failures,
-      int most,
-      boolean triesAdvice,
+      boolean namesFailures,
+      boolean isQuick,
+      Depth depth,
       boolean simulated,
       long seed,
       boolean mayLoseCommits) {}
@@ -72,7 +96,10 @@ public final class Assessor {
   public interface Progress {
     void stage(String title);
 
-    void begins(StandardFailure failure, int number, int of, double secondsLeft);
+    /**
+     * @param left for all stages; empty in simulation
+     */
+    void begins(StandardFailure failure, int number, int of, Optional<Duration> left);
 
     void ended(FailureResult result);
 
@@ -83,30 +110,35 @@ public final class Assessor {
     void interruptibly(TrialSeries series, Runnable work);
   }
 
-  /** Writes the scenario files, and starts nothing. */
-  public Assessor(Subject subject, Request request, Path folder, Progress progress)
-      throws IOException {
+  /** Reviews the settings, writes the scenario files, and starts nothing. */
+  public Assessor(Subject subject, Request request, Path folder, World world) throws IOException {
     this.subject = subject;
     this.request = request;
     this.folder = folder;
-    this.progress = progress;
     fingerprint = subject.fingerprint();
+    selection = new FailureSelection(subject, request);
+    situation = new Situation(subject, request.objective(), List.of());
+    review = new Review(situation, selection::counts);
+    weaknesses = review.weaknesses();
+    series =
+        new Assessment.Series(
+            subject.name(),
+            world.wallClock().truncatedTo(ChronoUnit.SECONDS),
+            request.depth() == Depth.REVIEW ? List.of() : History.of(subject.name(), folder));
     asIs =
         new FailureSeries(
             folder.resolve(AS_IS),
             request,
             new PatchedCopy(subject.environment(), Optional.empty()),
-            new FailureScenarios(subject.plan(), Timings.of(subject.plan()), request.objective()));
+            scenarios(subject.plan(), situation),
+            situation);
     for (StandardFailure failure : StandardFailure.values()) {
-      Optional<String> reason = reasonToSkip(failure);
-      if (reason.isPresent()) {
-        asIs.skipped.add(new SkippedScenario(failure.word(), reason.get()));
-      } else {
-        asIs.add(failure);
+      if (!selection.isNeedless(failure, review.forecasts())) {
+        select(failure);
       }
     }
     Optional.of(folder.resolve(Assessment.FILE))
-        .filter(Files::exists)
+        .filter(file -> request.depth() != Depth.REVIEW && Files.exists(file))
         .map(Assessment::read)
         .filter(earlier ->
             earlier.fingerprint().equals(fingerprint)
@@ -120,16 +152,22 @@ public final class Assessor {
         });
   }
 
-  private Optional<String> reasonToSkip(StandardFailure failure) {
-    if (!request.failures().contains(failure) || asIs.sets.size() >= request.most()) {
-      return Optional.of("not selected");
+  private void select(StandardFailure failure) throws IOException {
+    Optional<String> reason =
+        request.depth() == Depth.REVIEW
+            ? selection.reasonToIgnore(failure)
+            : request.isQuick() && asIs.sets.size() >= QUICK
+                ? Optional.of("not selected")
+                : selection.reasonToSkip(failure);
+    if (reason.isPresent()) {
+      asIs.skipped.add(new SkippedScenario(failure.word(), reason.get()));
+    } else if (request.depth() != Depth.REVIEW) {
+      asIs.add(failure);
     }
-    if (failure == StandardFailure.PROXY_LOSS && subject.isDerived()) {
-      return Optional.of(
-          "the files do not tell how many proxies there are; an environment file can");
-    }
-    return Optional.of("your nodes require a watchdog, which containers do not have")
-        .filter(_ -> failure == StandardFailure.FROZEN_AGENT && subject.requiresWatchdog());
+  }
+
+  private FailureScenarios scenarios(EnvironmentPlan plan, Situation changed) {
+    return new FailureScenarios(plan, subject.plan(), changed.timings(), request.objective());
   }
 
   /** Those that apply to the unchanged cluster. */
@@ -137,94 +175,124 @@ public final class Assessor {
     return List.copyOf(asIs.sets.values());
   }
 
+  /** Writes the result of the review, which is all that {@link Depth#REVIEW} asks for. */
+  public Assessment review() {
+    return save(request.depth() == Depth.REVIEW);
+  }
+
   /**
    * @param scratch a private folder for the changed copies of the user's files
    * @param drill for the cluster as it is, if that already runs
    */
-  public Assessment run(Path scratch, Optional<Drill> drill) throws IOException {
+  public Assessment run(Path scratch, Optional<Drill> drill, Progress progress, World world)
+      throws IOException {
+    var countdown = new Countdown(world, this::secondsLeft);
     progress.stage(results.isEmpty() ? "The cluster as it is" : "The cluster as it is, continued");
     asIs.run(
         results,
         drill,
         progress,
+        countdown,
         () -> {
           diagnose();
           save(false);
         });
     diagnose();
-    weaknesses.replaceAll(each ->
-        obstacle(each).filter(_ -> !each.settings().isEmpty()).map(each::notTried).orElse(each));
-    List<Weakness> tried =
+    List<Weakness> tried = weaknesses.stream().filter(this::isTried).toList();
+    weaknesses =
         weaknesses.stream()
-            .filter(each -> !each.settings().isEmpty() && obstacle(each).isEmpty())
+            .map(each ->
+                obstacle(each)
+                    .filter(_ -> !each.findings().isEmpty() && each.advice().isPresent())
+                    .map(each::notTested)
+                    .orElse(each))
             .toList();
-    List<Setting> settings =
-        tried.stream().flatMap(each -> each.settings().stream()).distinct().toList();
-    if (!tried.isEmpty()) {
+    List<Setting> settings = Review.settings(tried);
+    if (needsProof(tried)) {
       progress.stage("A copy with the advice");
       Optional<String> failure =
-          repeat(
-              "advised",
-              settings,
-              tried.stream().flatMap(each -> each.findings().stream()).toList(),
-              advised,
-              scratch);
-      weaknesses.replaceAll(each ->
-          tried.contains(each)
-              ? failure.map(each::notTried).orElseGet(() -> each.after(advised))
-              : each);
+          repeat("advised", settings, repeated(settings), advised, scratch, progress, countdown);
+      var proof = new Proof(results, advised);
+      weaknesses =
+          weaknesses.stream()
+              .map(each ->
+                  tried.contains(each) && !each.findings().isEmpty()
+                      ? failure.map(each::notTested).orElseGet(() -> proof.of(each))
+                      : each)
+              .toList();
     }
-    if (request.triesAdvice()
-        && request.objective().exists()
-        && subject.plan().offers(Capability.PATRONI)
-        && subject.plan().offers(Capability.BOTH_AGENTS)) {
-      tryReferenceAgent(settings, scratch);
+    List<StandardFailure> left = forReferenceAgent(Finding.in(state(false).best()).stream());
+    if (!left.isEmpty()) {
+      progress.stage("What remains, under Ordeal's reference agent");
+      List<Setting> all = Stream.concat(settings.stream(), REFERENCE_AGENT.stream()).toList();
+      repeat("reference", all, left, reference, scratch, progress, countdown)
+          .ifPresent(failure -> progress.stage("The reference agent was not tried: " + failure));
     }
     return save(true);
   }
 
   private void diagnose() {
-    weaknesses.clear();
-    weaknesses.addAll(Weakness.in(new Situation(subject, results, request.objective())));
+    review =
+        new Review(
+            new Situation(subject, request.objective(), List.copyOf(results)), selection::counts);
+    weaknesses = review.weaknesses();
   }
 
+  /** Why the advice against a weakness cannot be applied to a copy. */
   private Optional<String> obstacle(Weakness weakness) {
-    return request.triesAdvice()
-        ? PatchedCopy.obstacle(new Patch(subject, weakness.settings()), request.simulated())
-        : Optional.of("--no-proof was given");
-  }
-
-  /** Only for what remains with the best settings of their own agent. */
-  private void tryReferenceAgent(List<Setting> settings, Path scratch) throws IOException {
-    List<Finding> left =
-        Finding.in(state(false).best()).stream()
-            .filter(finding ->
-                List.of(Harm.NO_WRITES, Harm.TWO_PRIMARIES, Harm.TOO_SLOW).contains(finding.harm()))
-            .toList();
-    if (!left.isEmpty()) {
-      progress.stage("What remains, under Ordeal's reference agent");
-      List<Setting> all = new ArrayList<>(settings);
-      all.addAll(
-          List.of(
-              Setting.topology("agent.kind", "reference"),
-              Setting.topology("agent.ttl", "10s"),
-              Setting.topology("agent.loop-wait", "1s"),
-              Setting.topology("agent.retry-timeout", "4s")));
-      repeat("reference", all, left, reference, scratch)
-          .ifPresent(failure -> progress.stage("The reference agent was not tried: " + failure));
+    if (request.depth() != Depth.RUNS_WITH_ADVICE) {
+      return Optional.of("--no-proof was given");
     }
+    return weakness.settings().isEmpty()
+        ? Optional.of("Ordeal cannot make this change")
+        : PatchedCopy.obstacle(new Patch(subject, weakness.settings()), request.simulated());
   }
 
-  /**
-   * Repeats the failures of {@code findings} and the blip on a changed copy. Returns why that was
-   * impossible.
-   */
+  private boolean isTried(Weakness weakness) {
+    return obstacle(weakness).isEmpty();
+  }
+
+  /** Advice against risks alone cannot be confirmed. */
+  private static boolean needsProof(List<Weakness> tried) {
+    return tried.stream().anyMatch(each -> !each.findings().isEmpty());
+  }
+
+  private List<StandardFailure> repeated(List<Setting> settings) {
+    return selection.repeated(
+        asIs.sets.keySet(),
+        situation.with(settings).commitMode().waitsForOneStandby()
+            && !situation.commitMode().isSynchronous());
+  }
+
+  /** The failures in which Patroni misses the objective even with the advice. */
+  private List<StandardFailure> forReferenceAgent(Stream<Finding> findings) {
+    boolean applies =
+        request.depth() == Depth.RUNS_WITH_ADVICE
+            && !request.isQuick()
+            && request.objective().exists()
+            && subject.plan().offers(Capability.PATRONI)
+            && subject.plan().offers(Capability.BOTH_AGENTS);
+    List<StandardFailure> left =
+        findings
+            .filter(each ->
+                each.isSlow()
+                    || each.harm() == Harm.TWO_PRIMARIES
+                    || each.is(StandardFailure.FULL_DISK, Harm.NO_WRITES))
+            .map(Finding::failure)
+            .filter(failure -> applies && asIs.sets.containsKey(failure))
+            .toList();
+    return left.isEmpty() ? left : selection.repeated(left, false);
+  }
+
+  /** Runs {@code failures} on a changed copy. Returns why that was impossible. */
   private Optional<String> repeat(
       String name,
       List<Setting> settings,
-      List<Finding> findings,
+      List<StandardFailure> failures,
       List<FailureResult> into,
-      Path scratch)
+      Path scratch,
+      Progress progress,
+      Countdown countdown)
       throws IOException {
     var copy =
         PatchedCopy.write(
@@ -234,75 +302,122 @@ public final class Assessor {
     if (plan.isEmpty()) {
       return Optional.of(problems.inOrder().getFirst().message());
     }
-    Map<String, Double> numbers = new TreeMap<>();
-    settings.stream()
-        .filter(each -> copy.reconfigure().isPresent() && each.value().matches("\\d+"))
-        .forEach(each -> numbers.put(each.name(), Double.valueOf(each.value())));
-    var series =
+    Situation changed = situation.with(settings);
+    var runs =
         new FailureSeries(
             folder.resolve(name),
             request,
             copy,
-            new FailureScenarios(
-                plan.get(),
-                Timings.of(plan.get()).with(numbers, Optional.empty()),
-                request.objective()));
-    for (StandardFailure failure : StandardFailure.values()) {
-      if (failure == StandardFailure.NETWORK_BLIP
-          || (failure == StandardFailure.REPLICA_LOSS
-              && settings.contains(Setting.dynamic("synchronous_mode", true)))
-          || findings.stream().anyMatch(each -> each.failure() == failure)) {
-        series.add(failure);
-      }
+            copy.reconfigure().isPresent()
+                ? scenarios(plan.get(), changed)
+                : new FailureScenarios(
+                    plan.get(), subject.plan(), Timings.of(plan.get()), request.objective()),
+            changed);
+    for (StandardFailure failure : failures) {
+      runs.add(failure);
     }
     try {
-      series.run(into, Optional.empty(), progress, () -> save(false));
+      runs.run(into, Optional.empty(), progress, countdown, () -> save(false));
     } catch (EnvironmentFailed e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
-    return series.skipped.stream()
-        .filter(_ -> series.sets.isEmpty())
+    return runs.skipped.stream()
+        .filter(_ -> runs.sets.isEmpty())
         .map(SkippedScenario::reason)
         .findFirst();
+  }
+
+  /** The usual seconds of the runs of all stages that have no result yet. */
+  private double secondsLeft() {
+    List<Weakness> tried = weaknesses.stream().filter(this::isTried).toList();
+    List<Setting> settings = Review.settings(tried);
+    Situation changed = situation.with(settings);
+    List<Forecast> after = review.advisedForecasts();
+    Stream<Finding> left =
+        after.stream()
+            .flatMap(each -> each.harms().stream().map(harm -> new Finding(each.failure(), harm)));
+    Situation underReference =
+        changed.with(List.of(Setting.dynamic("ttl", 10), Setting.dynamic("loop_wait", 1)));
+    return seconds(situation, asIs.sets.keySet(), review.forecasts(), results)
+        + seconds(changed, needsProof(tried) ? repeated(settings) : List.of(), after, advised)
+        + seconds(underReference, forReferenceAgent(left), List.of(), reference);
+  }
+
+  private double seconds(
+      Situation state,
+      Collection<StandardFailure> failures,
+      List<Forecast> forecasts,
+      List<FailureResult> done) {
+    FailureScenarios scenarios = scenarios(subject.plan(), state);
+    double seconds = done.isEmpty() && !failures.isEmpty() ? scenarios.start() : 0;
+    for (StandardFailure failure : failures) {
+      if (done.stream().noneMatch(each -> each.failure() == failure)) {
+        seconds +=
+            scenarios.duration(
+                failure,
+                forecasts.stream()
+                    .filter(each -> each.failure() == failure)
+                    .flatMap(each -> each.harms().stream())
+                    .toList());
+      }
+    }
+    return seconds;
   }
 
   /** What is known so far. */
   public Assessment state(boolean finished) {
     EnvironmentPlan plan = subject.plan();
     String cluster =
-        "%d nodes under %s, %s replication%s"
+        "%d %s under %s, %s replication%s"
             .formatted(
                 plan.nodes().size(),
+                plan.nodes().size() == 1 ? "node" : "nodes",
                 plan.agent().kind() == AgentPlan.Kind.OTHER
                     ? "another agent"
                     : AgentDescription.of(plan),
                 Scalars.word(plan.replication().mode()),
                 request.simulated() ? ", simulated" : "");
+    Stream<String> unapplied =
+        subject.unapplied().stream()
+            .map(each ->
+                "`%s` is not in the copy, because %s".formatted(each.setting(), each.reason()));
     return new Assessment(
         Assessment.SCHEMA,
         OrdealVersion.text(),
         fingerprint,
         finished,
-        new Assessment.Tested(cluster, subject.assumptions(), subject.notes()),
+        new Assessment.Tested(
+            cluster,
+            subject.assumptions(),
+            Stream.concat(subject.notes().stream(), unapplied).toList()),
         request.objective(),
         asIs.sets.size(),
         List.copyOf(results),
         asIs.skipped,
-        List.copyOf(weaknesses),
+        weaknesses,
         List.copyOf(advised),
-        List.copyOf(reference));
+        List.copyOf(reference),
+        Optional.of(
+            new Assessment.Forecasts(
+                request.depth() == Depth.REVIEW,
+                plan.offers(Capability.MANAGED_SETTINGS),
+                review.forecasts(),
+                review.advisedForecasts())),
+        change,
+        Optional.of(series));
   }
 
   private Assessment save(boolean finished) {
-    Assessment now = state(finished);
     try {
+      change = AssessmentFiles.writePatch(weaknesses, subject, folder);
+      Assessment now = state(finished);
       if (finished) {
-        AssessmentFiles.writeNextSteps(now, subject, folder);
+        AssessmentFiles.writeObjective(now, subject, folder);
       }
       AssessmentFiles.write(now, List.of(), folder);
+      return now;
     } catch (IOException e) {
       throw new UncheckedIOException("could not write to " + folder, e);
     }
-    return now;
   }
 }

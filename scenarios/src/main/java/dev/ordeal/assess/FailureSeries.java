@@ -1,5 +1,6 @@
 package dev.ordeal.assess;
 
+import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.FailureScenarios;
 import dev.ordeal.assess.failures.RunReading;
@@ -43,13 +44,22 @@ final class FailureSeries {
   private final Assessor.Request request;
   private final PatchedCopy copy;
   private final FailureScenarios scenarios;
+  private final Situation situation;
 
+  /**
+   * @param situation the cluster with the advice that {@code copy} has
+   */
   FailureSeries(
-      Path folder, Assessor.Request request, PatchedCopy copy, FailureScenarios scenarios) {
+      Path folder,
+      Assessor.Request request,
+      PatchedCopy copy,
+      FailureScenarios scenarios,
+      Situation situation) {
     this.folder = folder;
     this.request = request;
     this.copy = copy;
     this.scenarios = scenarios;
+    this.situation = situation;
   }
 
   /** Writes its scenario file, or notes why it does not apply. */
@@ -94,25 +104,38 @@ final class FailureSeries {
       List<FailureResult> results,
       Optional<Drill> drill,
       Assessor.Progress progress,
+      Countdown countdown,
       Runnable save) {
     List<StandardFailure> open = new ArrayList<>(sets.keySet());
     results.forEach(result -> open.remove(result.failure()));
-    // HAProxy can keep dead sessions, which would distort the next failure.
-    Reuse reuse =
-        scenarios.plan().offers(Capability.RUNNING_CLUSTER) ? Reuse.CONTAINERS : Reuse.NOTHING;
-    try (var series = new TrialSeries(folder, request.seed(), reuse, drill)) {
+
+    try (var series = new TrialSeries(folder, request.seed(), Reuse.SETTLED_CLUSTER, drill)) {
       IntConsumer next =
           _ -> {
-            double secondsLeft = open.stream().mapToDouble(scenarios::duration).sum();
-            progress.begins(open.getFirst(), results.size() + 1, sets.size(), secondsLeft);
+            progress.begins(
+                open.getFirst(),
+                results.size() + 1,
+                sets.size(),
+                Optional.of(countdown.left()).filter(_ -> !request.simulated()));
             run(series, open.removeFirst())
                 .ifPresent(result -> {
                   keep(result, results);
                   save.run();
                   progress.ended(result);
+                  if (result.gap().equals(Optional.of(FailureResult.Gap.NO_ROUTE))) {
+                    skip(open, "writes do not pass even without a failure");
+                    series.requestEnd();
+                  }
                 });
           };
       progress.interruptibly(series, () -> series.repeat(open.size(), next));
+    }
+  }
+
+  private void skip(List<StandardFailure> failures, String reason) {
+    for (StandardFailure failure : failures) {
+      sets.remove(failure);
+      skipped.add(new SkippedScenario(failure.word(), reason));
     }
   }
 
@@ -120,8 +143,7 @@ final class FailureSeries {
   private void keep(FailureResult result, List<FailureResult> results) {
     Optional<String> reason = result.reasonToSkip();
     if (reason.isPresent() && sets.size() > 1) {
-      sets.remove(result.failure());
-      skipped.add(new SkippedScenario(result.failure().word(), reason.get()));
+      skip(List.of(result.failure()), reason.get());
     } else {
       results.add(result);
     }
@@ -156,15 +178,11 @@ final class FailureSeries {
                 failure,
                 folder.getFileName() + "/" + trial.folder().getFileName(),
                 timings,
-                waitsForOneStandby()));
-  }
-
-  private boolean waitsForOneStandby() {
-    return copy.reconfigure()
-        .filter(keys -> keys.contains("synchronous_mode"))
-        .map(keys -> !keys.contains("quorum"))
-        .orElse(
-            scenarios.plan().offers(Capability.SYNCHRONOUS_MODE)
-                && !scenarios.plan().offers(Capability.QUORUM_MODE));
+                situation.commitMode())
+            .without(
+                situation.subject().unapplied().stream()
+                    .filter(each -> each.failures().contains(failure))
+                    .map(each -> "`" + each.setting() + "`")
+                    .toList()));
   }
 }

@@ -1,7 +1,10 @@
 package dev.ordeal.assess;
 
+import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.FailureResult;
+import dev.ordeal.assess.failures.Forecast;
 import dev.ordeal.assess.failures.Harm;
+import dev.ordeal.assess.failures.RecoveryObjective;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.failures.Timings;
 import dev.ordeal.checks.Outcome;
@@ -13,13 +16,17 @@ import java.util.stream.Stream;
 /**
  * How an assessment differs from an earlier one.
  *
- * @param found new harms, and outages that grew by more than two runs of the earlier settings can
- *     differ
+ * @param found new harms, longer worst cases beyond the RTO, and outages that grew by more than two
+ *     runs of the earlier settings can differ
  * @param unknown what could not be compared
  */
 public record Regressions(List<String> found, List<String> unknown) {
   public static Regressions between(Assessment baseline, Assessment now) {
     var all = new Regressions(new ArrayList<>(), new ArrayList<>());
+    all.compareReviews(baseline, now);
+    if (now.isReviewOnly()) {
+      return all;
+    }
     for (FailureResult before : baseline.results()) {
       Optional<FailureResult> after = now.result(before.failure());
       after.ifPresent(result -> all.compare(baseline, before, result));
@@ -38,8 +45,52 @@ public record Regressions(List<String> found, List<String> unknown) {
     return all;
   }
 
+  /** The settings predict the same every time, so any difference counts. */
+  private void compareReviews(Assessment baseline, Assessment now) {
+    if (baseline.review().isEmpty()) {
+      if (now.isReviewOnly()) {
+        unknown.add("the baseline has no review of the settings");
+      }
+      return;
+    }
+    for (Weakness weakness : now.weaknesses()) {
+      if (weakness.misses(now.objective())
+          && !weakness.rule().equals(Weakness.UNEXPLAINED)
+          && baseline.weaknesses().stream()
+              .noneMatch(
+                  each -> each.rule().equals(weakness.rule()) && each.misses(now.objective()))
+          && (weakness.risk().isPresent() || now.predicts(weakness))) {
+        found.add("the settings: " + weakness.sentence());
+      }
+    }
+    for (Forecast forecast : now.forecasts()) {
+      if (now.result(forecast.failure()).isEmpty()) {
+        baseline.forecasts().stream()
+            .filter(each -> each.failure() == forecast.failure())
+            .forEach(each ->
+                compareWorstCases(
+                    forecast.failure(), each.worstCase(), forecast.worstCase(), now.objective()));
+      }
+    }
+  }
+
+  private void compareWorstCases(
+      StandardFailure failure,
+      Optional<Double> before,
+      Optional<Double> after,
+      RecoveryObjective objective) {
+    if (before.isPresent()
+        && after.filter(time -> time > before.get() && objective.isExceededBy(time)).isPresent()) {
+      found.add(
+          "%s: the worst case is %s instead of %s"
+              .formatted(
+                  failure.word(), Timings.text(after.orElseThrow()), Timings.text(before.get())));
+    }
+  }
+
   private void compare(Assessment baseline, FailureResult before, FailureResult after) {
     String name = after.failure().word() + ": ";
+    compareWorstCases(after.failure(), before.worstCase(), after.worstCase(), baseline.objective());
     for (Harm harm : after.harms()) {
       boolean isNew =
           switch (harm) {

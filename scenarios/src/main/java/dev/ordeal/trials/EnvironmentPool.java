@@ -27,7 +27,7 @@ final class EnvironmentPool implements AutoCloseable {
   /** The preparation for a further trial on that cluster; null if it is not to be used again. */
   private @Nullable EarlyPreparation early;
 
-  private boolean hasPassed;
+  private boolean isClusterSound;
 
   EnvironmentPool(World world, Reuse reuse, Function<EnvironmentPlan, Environment> create) {
     this.create = create;
@@ -43,7 +43,7 @@ final class EnvironmentPool implements AutoCloseable {
     }
     EnvironmentPlan plan = scenario.plan();
     EarlyPreparation begun = early;
-    if (last != null && last.plan().equals(plan) && begun != null && hasPassed) {
+    if (last != null && last.plan().equals(plan) && begun != null && isClusterSound) {
       early = null;
       trialsOnCluster++;
       return new Lease(last, new SameCluster(begun));
@@ -66,7 +66,7 @@ final class EnvironmentPool implements AutoCloseable {
   synchronized void recorded(Scenario scenario) {
     Environment last = kept;
     if (last != null
-        && reuse == Reuse.CLUSTER
+        && (reuse == Reuse.CLUSTER || reuse == Reuse.SETTLED_CLUSTER)
         && trialsOnCluster < Reuse.TRIALS_ON_ONE_CLUSTER
         && !scenario.changesSettings()
         && !scenario.plan().offers(Capability.RUNNING_CLUSTER)) {
@@ -74,8 +74,8 @@ final class EnvironmentPool implements AutoCloseable {
     }
   }
 
-  synchronized void judged(Outcome outcome) {
-    hasPassed = outcome == Outcome.PASS;
+  synchronized void judged(Outcome outcome, boolean hasSettled) {
+    isClusterSound = reuse == Reuse.SETTLED_CLUSTER ? hasSettled : outcome == Outcome.PASS;
   }
 
   synchronized Optional<Environment> kept() {

@@ -11,6 +11,8 @@ public enum Reuse {
    * promise, is inconclusive or changes settings.
    */
   CLUSTER,
+  /** The same, but also after a broken promise, if the cluster has settled by itself. */
+  SETTLED_CLUSTER,
   /** The environment as the last trial left it, whatever its outcome, as in a soak test. */
   EVERYTHING;
 

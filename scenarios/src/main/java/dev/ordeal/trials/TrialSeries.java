@@ -9,6 +9,7 @@ import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.drill.Drill;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Evidence;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.safety.ObservedFact;
@@ -146,7 +147,9 @@ public final class TrialSeries implements AutoCloseable {
       trial.record(extension.apply(lease.preparation()));
       pool.recorded(scenario);
       Trial.Result result = judge(trial);
-      pool.judged(result.judgement().outcome());
+      pool.judged(
+          result.judgement().outcome(),
+          reuse == Reuse.SETTLED_CLUSTER && hasSettled(result.evidence()));
       drill.ifPresent(each -> reasonToStop(result).ifPresent(each::stop));
       return result;
     } catch (RuntimeException | VirtualMachineError failure) {
@@ -164,6 +167,16 @@ public final class TrialSeries implements AutoCloseable {
     } finally {
       setCurrent(null);
     }
+  }
+
+  private static boolean hasSettled(Evidence evidence) {
+    return evidence
+        .of(Event.StepStarted.class)
+        .filter(step -> step.verb().equals(Optional.of(Event.StepStarted.SETTLE)))
+        .anyMatch(step ->
+            evidence
+                .of(Event.StepEnded.class)
+                .anyMatch(end -> end.index() == step.index() && end.done()));
   }
 
   private Trial.Result judge(Trial trial) {

@@ -31,7 +31,7 @@ class StoredAssessmentTest {
                 .toURI());
     Assessment read = Assessment.read(file);
     assertThat(read.json()).isEqualTo(Files.readString(file).strip());
-    assertThat(AssessmentText.cells(read.results().getFirst()))
+    assertThat(AssessmentTables.cells(read.results().getFirst()))
         .contains("at least 22.2 s", "at least 50");
   }
 

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.ordeal.assess.Assessment;
+import dev.ordeal.assess.AssessmentSummary;
 import dev.ordeal.assess.PlantedWeakness;
 import dev.ordeal.assess.advice.Weakness;
+import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.evidence.StoredJson;
-import dev.ordeal.yaml.Scalars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,19 +27,30 @@ class AssessCommandTest {
 
   @ParameterizedTest
   @EnumSource(
-      names = {"SINGLE_STORE_MEMBER", "ONE_SYNCHRONOUS_STANDBY"},
-      mode = EnumSource.Mode.EXCLUDE)
+      names = {
+        "ASYNCHRONOUS_REPLICATION",
+        "NON_STRICT_REPLICATION",
+        "MISSPELT_KEY",
+        "LOCAL_COMMITS",
+        "NO_FAILSAFE_MODE",
+        "PORT_CHECKS",
+        "WRONG_PORT",
+        "SESSIONS_LEFT_OPEN",
+        "SLOW_HEALTH_CHECKS",
+        "NO_REWIND",
+        "LONG_LEASE"
+      })
   void a_planted_weakness_is_named_and_cured_without_a_change_of_the_files(PlantedWeakness planted)
       throws IOException {
     planted.writeInto(folder);
     String before =
         Files.readString(folder.resolve("patroni.yml"))
             + Files.readString(folder.resolve("haproxy.cfg"));
-    var called = assess("--only=" + planted.failure, "--rto=" + planted.rto, "--rpo=0");
+    var called = assess(planted.options().toArray(String[]::new));
     assertThat(result(called).weaknesses())
         .as(called.error())
         .extracting(Weakness::rule, Weakness::confirmed)
-        .containsExactly(tuple(Scalars.word(planted), true));
+        .containsExactly(tuple(planted.rule(), true));
     assertThat(called.exitCode()).isOne();
     assertThat(
             Files.readString(folder.resolve("patroni.yml"))
@@ -48,7 +60,7 @@ class AssessCommandTest {
 
   @Test
   void a_sound_configuration_meets_its_objective_and_can_be_certified() throws IOException {
-    PlantedWeakness.write(folder);
+    PlantedWeakness.writeSound(folder);
     var called =
         assess(
             "--rto=45s",
@@ -76,6 +88,75 @@ class AssessCommandTest {
           assertThat(weakness.confirmed()).isFalse();
           assertThat(weakness.proof()).contains("later than the RTO even so");
         });
+  }
+
+  @Test
+  void a_worst_case_beyond_the_rto_is_a_miss_although_the_run_met_it() throws IOException {
+    PlantedWeakness.write(folder, "loop_wait: 2", "loop_wait: 10");
+    var called = assess("--only=power-loss", "--rto=30s", "--no-proof");
+    assertThat(result(called).results().getFirst().harms()).containsExactly(Harm.AT_RISK);
+    assertThat(called.exitCode()).isOne();
+    assertThat(called.error()).endsWith("Objective (RTO 30 s) missed in 1 of 1 failure.\n");
+  }
+
+  @Test
+  void a_loss_without_an_rpo_is_named_as_unchecked() throws IOException {
+    PlantedWeakness.ASYNCHRONOUS_REPLICATION.writeInto(folder);
+    assertThat(assess("--only=lagging-replication", "--rto=35s", "--no-proof").error())
+        .endsWith("; 50 acknowledged writes were lost, and no RPO was checked.\n");
+  }
+
+  @Test
+  void a_row_that_depends_on_a_setting_which_the_copy_lacks_is_not_tested() throws IOException {
+    PlantedWeakness.writeSound(
+        folder, "  authentication:", "  pre_promote: /bin/fence\n  authentication:");
+    var called = assess("--only=power-loss", "--rto=35s");
+    assertThat(called.exitCode()).isEqualTo(3);
+    assertThat(called.error()).contains("| not tested |", "depends on `postgresql.pre_promote`");
+  }
+
+  @Test
+  void the_page_begins_with_the_figures_and_shows_the_earlier_assessments() throws IOException {
+    PlantedWeakness.LONG_LEASE.writeInto(folder);
+    Assessment first = result(assess("--only=power-loss", "--rto=35s", "--no-proof"));
+    PlantedWeakness.writeSound(folder, "ttl: 20", "ttl: 45");
+    Assessment second = result(assess("--only=power-loss", "--rto=35s", "--no-proof"));
+    List<Assessment.Earlier> earlier = second.series().orElseThrow().earlier();
+    assertThat(earlier)
+        .singleElement()
+        .satisfies(each ->
+            assertThat(each.worstOutage())
+                .startsWith(first.results().getFirst().outageText().orElseThrow()));
+    String page =
+        Files.readString(
+            folder
+                .resolve("runs/any")
+                .resolve(earlier.getFirst().folder())
+                .normalize()
+                .resolve("index.html"));
+    assertThat(page.substring(page.indexOf("<header"), page.indexOf("<table")))
+        .contains(
+            "shop, 3 nodes",
+            "<dt>date",
+            "longest measured outage",
+            "the RTO is 35 s",
+            "largest measured loss",
+            "Set <code>ttl: ")
+        .doesNotContain("<pre");
+  }
+
+  @Test
+  void an_assessment_that_lacks_only_its_proof_says_that_it_is_unfinished() throws IOException {
+    PlantedWeakness.LONG_LEASE.writeInto(folder);
+    var state =
+        (ObjectNode)
+            StoredJson.INDENTED.readTree(
+                assess("--only=power-loss", "--rto=35s", "--no-proof").output());
+    Assessment stopped =
+        StoredJson.INDENTED.treeToValue(state.put("finished", false), Assessment.class);
+    assertThat(new AssessmentSummary(stopped).headline())
+        .isEqualTo(
+            "Unfinished after 1 of 1 failure, of which 1 failed; the advice is not yet tested");
   }
 
   @Test

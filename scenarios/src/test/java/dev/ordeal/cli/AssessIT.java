@@ -1,59 +1,90 @@
 package dev.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import dev.ordeal.assess.Assessment;
 import dev.ordeal.assess.PlantedWeakness;
+import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Weakness;
-import dev.ordeal.yaml.Scalars;
+import dev.ordeal.environment.plan.Versions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Under Patroni, from the two files that a user has. */
+/**
+ * Proves the rules under Patroni, from the files that a user has: containers show each harm, and
+ * that the advice removes it. Three subclasses share the rules, so that each fits into a shard.
+ */
 @Tag("container")
 @Tag("full")
 @Tag("alone")
-class AssessIT {
-  static final String OF_REPLICATION = ".*(SYNCHRONOUS|COMMITS|REWIND|FAILSAFE).*";
+abstract class AssessIT {
+  static final String OF_REPLICATION =
+      "(.*REPLICATION|.*STANDBY|LOCAL_COMMITS|LOW_LAG.*|NO_CANDIDATE|MISSPELT.*)";
+  static final String OF_RECOVERY =
+      "(.*REWIND.*|SHORT_WAL.*|NO_FAILSAFE.*|MISPLACED.*|SINGLE_STORE.*|LONG_L.*|NO_WATCHDOG|UNWATCHED.*)";
 
-  /** Two other classes share the weaknesses, so that each fits into a shard. */
-  static void assertNamedAndCured(PlantedWeakness planted, Path folder) throws IOException {
-    planted.writeInto(folder);
-    var called = assess(folder, "--only=" + planted.failure, "--rto=" + planted.rto);
+  /**
+   * The user has to make these changes; {@link AssessSoundClusterIT} runs the cluster with them.
+   */
+  private static final Set<PlantedWeakness> BY_HAND =
+      EnumSet.of(
+          PlantedWeakness.NO_CANDIDATE,
+          PlantedWeakness.MISSING_SERVER,
+          PlantedWeakness.NO_WATCHDOG,
+          PlantedWeakness.UNWATCHED_DISK_SPACE);
+
+  /** Those of which the review does not say that they cannot be tested. */
+  static Stream<PlantedWeakness> provable(Predicate<String> names) {
+    String selected = System.getProperty("ordeal.rules", ".*");
+    return Stream.of(PlantedWeakness.values())
+        .filter(
+            each -> each.isProvable() && names.test(each.name()) && each.rule().matches(selected));
+  }
+
+  @ParameterizedTest
+  @MethodSource("weaknesses")
+  void containers_show_the_harm_and_the_advice_removes_it(
+      PlantedWeakness planted, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
+      throws IOException {
+    var called = assess(folder, planted.writeInto(folder), planted.options());
     Assessment result = AssessCommandTest.result(called);
+
+    Weakness found =
+        result.weaknesses().stream()
+            .filter(each -> each.rule().equals(planted.rule()))
+            .findFirst()
+            .orElseThrow(() -> new AssertionError(called.error()));
     assertThat(result.weaknesses())
         .as(called.error())
-        .extracting(Weakness::rule, Weakness::confirmed)
-        .containsExactly(tuple(Scalars.word(planted), true));
+        .noneMatch(each -> each.rule().equals(Weakness.UNEXPLAINED));
+    assertThat(Finding.in(result.results()))
+        .as(called.error())
+        .containsAnyElementsOf(found.findings());
+    assertThat(found.confirmed()).as(called.error()).isEqualTo(!BY_HAND.contains(planted));
     assertThat(result.advised()).as(called.error()).allMatch(each -> each.harms().isEmpty());
   }
 
-  /** Under a frozen agent the old primary loses its standbys, and so cannot commit. */
-  @Test
-  void a_sound_configuration_fails_only_with_a_full_disk(
-      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
-    PlantedWeakness.write(folder);
-    var called = assess(folder, "--rto=40s", "--no-proof");
-    assertThat(AssessCommandTest.result(called).weaknesses())
-        .as(called.error())
-        .extracting(Weakness::rule)
-        .containsExactly("unwatched-disk-space");
-  }
-
-  private static Called assess(Path folder, String one, String other) {
+  static Called assess(Path folder, List<String> files, List<String> options) {
     return Called.with(
-        "assess",
-        folder + "/patroni.yml",
-        folder + "/haproxy.cfg",
-        "--rpo=0",
-        "--json",
-        "--runs=" + folder,
-        one,
-        other);
+        Stream.of(
+                List.of(
+                    "assess",
+                    "--json",
+                    "--patroni-version=" + Versions.USUAL_PATRONI,
+                    "--runs=" + folder),
+                files,
+                options)
+            .flatMap(List::stream)
+            .toArray(String[]::new));
   }
 }

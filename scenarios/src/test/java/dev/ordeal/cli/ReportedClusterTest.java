@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.assess.PlantedWeakness;
+import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.assess.input.ClusterFacts;
 import dev.ordeal.assess.input.Patch;
 import dev.ordeal.assess.input.ReportedCluster;
@@ -118,9 +119,10 @@ class ReportedClusterTest {
 
     assertThat(requests).containsExactly("GET /patroni", "GET /cluster", "GET /config");
     assertThat(subject.plan().nodes()).hasSize(3);
-    assertThat(subject.dynamic("ttl")).hasValue("45");
-    assertThat(subject.isOn("synchronous_mode")).isTrue();
-    assertThat(subject.dynamic("postgresql.parameters.work_mem")).hasValue("8mb");
+    assertThat(new ClusterSettings(subject).dynamic("ttl")).hasValue("45");
+    assertThat(new ClusterSettings(subject).isOn("synchronous_mode")).isTrue();
+    assertThat(new ClusterSettings(subject).dynamic("postgresql.parameters.work_mem"))
+        .hasValue("8mb");
     assertThat(subject.facts().patroniVersion()).hasValue("4.0.4");
     assertThat(subject.facts().postgresqlVersion()).hasValue(16);
     assertThat(subject.environment()).content().containsPattern("(db|node)3:\\s+nofailover: true");
@@ -140,7 +142,8 @@ class ReportedClusterTest {
         .isEqualTo(new Patch.Written(false, "", List.of()));
     assertThat(patch.command()).isEqualTo("patronictl edit-config --set ttl=40");
     assertThat(patch.shown()).isEqualTo("the dynamic configuration:\n+ ttl: 40\n");
-    assertThat(patch.applied(folder, problems).orElseThrow().dynamic("ttl")).hasValue("40");
+    assertThat(new ClusterSettings(patch.applied(folder, problems).orElseThrow()).dynamic("ttl"))
+        .hasValue("40");
   }
 
   @Test
@@ -149,8 +152,8 @@ class ReportedClusterTest {
     Subject subject = subject("patroni.yml", "haproxy.cfg");
 
     assertThat(subject.plan().nodes()).hasSize(3);
-    assertThat(subject.dynamic("ttl")).hasValue("45");
-    assertThat(subject.isOn("postgresql.use_pg_rewind")).isTrue();
+    assertThat(new ClusterSettings(subject).dynamic("ttl")).hasValue("45");
+    assertThat(new ClusterSettings(subject).isOn("postgresql.use_pg_rewind")).isTrue();
     assertThat(subject.assumptions().getFirst()).startsWith("the local settings of db2, db3 are");
     Patch.Written written =
         new Patch(subject, List.of(Setting.local("watchdog.mode", "required")))

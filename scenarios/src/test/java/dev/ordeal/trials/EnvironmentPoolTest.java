@@ -76,7 +76,17 @@ class EnvironmentPoolTest {
     assertThat(calls).containsExactly("start", "prepareNextTrial", "close");
   }
 
-  /** Returns for each trial whether it got the cluster of the one before. */
+  @Test
+  void an_assessment_goes_on_with_a_cluster_that_has_settled_after_a_broken_promise() {
+    assertThat(run(Reuse.SETTLED_CLUSTER, Outcome.FAIL, plain, plain)).containsExactly(false, true);
+    assertThat(run(Reuse.SETTLED_CLUSTER, Outcome.INCONCLUSIVE, plain, plain))
+        .containsExactly(false, false);
+  }
+
+  /**
+   * Returns for each trial whether it got the cluster of the one before. An inconclusive one has
+   * not settled.
+   */
   private List<Boolean> run(Reuse reuse, Outcome outcome, Scenario... scenarios) {
     List<Boolean> warm = new ArrayList<>();
     try (var pool = new EnvironmentPool(RealWorld.of(1), reuse, this::recordingCalls)) {
@@ -85,7 +95,7 @@ class EnvironmentPoolTest {
         lease.preparation().prepare(lease.environment());
         warm.add(lease.preparation().isClusterWarm());
         pool.recorded(scenario);
-        pool.judged(outcome);
+        pool.judged(outcome, outcome != Outcome.INCONCLUSIVE);
       }
     }
     return warm;

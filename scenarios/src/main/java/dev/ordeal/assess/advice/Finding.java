@@ -1,25 +1,49 @@
 package dev.ordeal.assess.advice;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import java.util.Comparator;
 import java.util.List;
 
-/** A kind of harm that an assessment observed under one of its failures. */
+/** A kind of harm under one failure, which a rule has predicted or a run has shown. */
 public record Finding(StandardFailure failure, Harm harm) {
+  public static final Comparator<Finding> WORST_FIRST =
+      Comparator.comparing(Finding::harm).thenComparing(Finding::failure);
+
   public static List<Finding> in(List<FailureResult> results) {
     return results.stream()
         .flatMap(result -> result.harms().stream().map(harm -> new Finding(result.failure(), harm)))
-        .sorted(Comparator.comparing(Finding::harm))
+        .sorted(WORST_FIRST)
         .toList();
   }
 
-  boolean isSlow() {
+  /** The worst of {@code findings}, as a sentence without its full stop. */
+  public static String describe(List<Finding> findings) {
+    Finding worst = findings.stream().min(WORST_FIRST).orElseThrow();
+    long more =
+        findings.stream().filter(worst::isLike).map(Finding::failure).distinct().count() - 1;
+    return "When %s%s, %s"
+        .formatted(
+            worst.failure.title(),
+            more == 0
+                ? ""
+                : more == 1 ? " (and in one more failure)" : " (and in " + more + " more failures)",
+            worst.harm.clause());
+  }
+
+  /** Whether both have the same harm, in any failure. A long outage is one harm, seen or not. */
+  public boolean isLike(Finding other) {
+    return harm == other.harm || (isSlow() && other.isSlow());
+  }
+
+  @JsonIgnore
+  public boolean isSlow() {
     return harm == Harm.TOO_SLOW || harm == Harm.AT_RISK;
   }
 
-  boolean is(StandardFailure wanted, Harm... harms) {
+  public boolean is(StandardFailure wanted, Harm... harms) {
     return failure == wanted && List.of(harms).contains(harm);
   }
 }

@@ -1,53 +1,148 @@
 package dev.ordeal.assess.advice;
 
+import dev.ordeal.assess.failures.CommitMode;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.RecoveryObjective;
+import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.failures.Timings;
+import dev.ordeal.assess.input.ClusterFacts;
+import dev.ordeal.assess.input.Setting;
 import dev.ordeal.assess.input.Subject;
+import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.promises.Capability;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The input of the advice rules: the assessed cluster, the results of its runs, and the recovery
- * objective.
+ * The input of the rules: the assessed cluster, the objective, and the results of any runs.
  *
- * @param results of its runs; at least one
+ * @param results of the cluster as it is; none in a review
  */
-public record Situation(Subject subject, List<FailureResult> results, RecoveryObjective objective) {
-  Timings timings() {
-    return results.getFirst().timings();
+public record Situation(
+    Subject subject,
+    ClusterSettings settings,
+    RecoveryObjective objective,
+    List<FailureResult> results) {
+  public Situation(Subject subject, RecoveryObjective objective, List<FailureResult> results) {
+    this(subject, new ClusterSettings(subject), objective, results);
   }
 
-  EnvironmentPlan plan() {
+  /** The cluster after a change. */
+  public Situation with(List<Setting> advice) {
+    return new Situation(subject, settings.with(advice), objective, results);
+  }
+
+  public EnvironmentPlan plan() {
     return subject.plan();
   }
 
-  boolean has(Capability capability) {
+  public ClusterFacts facts() {
+    return subject.facts();
+  }
+
+  public boolean has(Capability capability) {
     return plan().offers(capability);
   }
 
   /** Whether the agent has Patroni's settings. */
-  boolean isConfigurable() {
+  public boolean isConfigurable() {
     return plan().agent().kind() != AgentPlan.Kind.OTHER;
   }
 
-  /** Whether a standby is left over when commits have those that they need. */
-  boolean hasSpareStandby() {
-    return plan().nodes().size() - 1 > Math.max(1, plan().replication().synchronousStandbys());
+  /** Whether the agent is known to lack what Patroni has since a major version. */
+  public boolean isOlderThan(int major) {
+    return has(Capability.PATRONI) && majorVersion().filter(own -> own < major).isPresent();
   }
 
-  /** What the RTO leaves for the agent, once the proxy's checks are as advised. */
-  double timeForAgent() {
-    return objective.rto().orElseThrow()
-        - Timings.TAKEOVER
-        - (SlowHealthChecks.areSlow(timings()) ? SlowHealthChecks.ADVISED_RISE : timings().rise());
+  /** Whether the agent is known to have it. */
+  public boolean isAtLeast(int major) {
+    return !has(Capability.PATRONI) || majorVersion().filter(own -> own >= major).isPresent();
+  }
+
+  private Optional<Integer> majorVersion() {
+    return facts().patroniVersion().map(text -> Integer.valueOf(text.replaceFirst("\\..*", "")));
+  }
+
+  /** As a run has observed them, or else as the files have them. */
+  public Timings timings() {
+    return settings.timings(results.isEmpty() ? Timings.of(plan()) : results.getFirst().timings());
+  }
+
+  /** Only Ordeal's own environments have them before a run. */
+  private boolean areTimingsKnown() {
+    return has(Capability.MANAGED_SETTINGS)
+        || results.stream().anyMatch(result -> result.worstCase().isPresent());
+  }
+
+  public CommitMode commitMode() {
+    String mode =
+        settings
+            .dynamic("synchronous_mode")
+            .orElse(has(Capability.QUORUM_MODE) ? "quorum" : "" + has(Capability.SYNCHRONOUS_MODE));
+    boolean isQuorum = mode.equals("quorum") && !isOlderThan(4);
+    boolean isSynchronous = isQuorum || PatroniModes.isTrue(mode);
+    return new CommitMode(
+        isSynchronous,
+        isQuorum,
+        isSynchronous && (settings.isOn("synchronous_mode_strict") || has(Capability.STRICT_MODE)),
+        has(Capability.PATRONI));
+  }
+
+  /** Empty if the settings give no bound, or are not known. */
+  public Optional<Double> worstCase(StandardFailure failure) {
+    return timings().worstCase(failure, commitMode()).filter(_ -> areTimingsKnown());
+  }
+
+  /** The failures whose worst case exceeds the RTO. */
+  public List<StandardFailure> slowFailures() {
+    return Stream.of(StandardFailure.values())
+        .filter(failure -> worstCase(failure).filter(objective::isExceededBy).isPresent())
+        .toList();
+  }
+
+  public int nodes() {
+    return settings
+        .advised(Setting.Place.TOPOLOGY, "nodes")
+        .map(Integer::valueOf)
+        .orElse(plan().nodes().size());
+  }
+
+  /** The number of standbys for which commits can wait, if any node that can lead does. */
+  public long synchronousCandidates() {
+    AgentPlan agent = plan().agent();
+    return nodes()
+        - 1
+        - plan().nodes().stream().filter(node -> !agent.canBeSynchronous(node)).count();
+  }
+
+  /** The number of standbys that must confirm a commit in synchronous mode. */
+  public long neededStandbys() {
+    return Math.max(
+        1,
+        settings
+            .number("synchronous_node_count")
+            .orElse((long) plan().replication().synchronousStandbys()));
+  }
+
+  /** Whether a standby is left over when commits have those that they need. */
+  public boolean hasSpareStandby() {
+    return synchronousCandidates() > neededStandbys();
+  }
+
+  /** The first proxy of an environment that Ordeal builds. */
+  public Optional<ProxyPlan> proxy() {
+    return plan().route().proxies().stream()
+        .findFirst()
+        .filter(_ -> has(Capability.MANAGED_SETTINGS));
   }
 
   /** A cause that rests on the absence of a setting. */
-  String presumably(String cause) {
-    return subject.hasKnownSettings()
+  public String presumably(String cause) {
+    return settings.areKnown()
         ? cause
         : cause + " (presumably: Ordeal could not read that setting)";
   }

@@ -1,4 +1,4 @@
-/** The rules that name the cause of a harm, and the smallest change against it. */
+/** What the rules of an assessment read, and what they find. */
 @NullMarked
 package dev.ordeal.assess.advice;
 

@@ -3,6 +3,7 @@ package dev.ordeal.assess.failures;
 import dev.ordeal.checks.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of running one standard failure of an assessment. What was not observed is empty;
@@ -38,6 +39,10 @@ public record FailureResult(
   /** The causes of an inconclusive verdict that an assessment tells apart. */
   public enum Gap {
     NO_VOLUME,
+    /** The failure was not injected, since no write passed even without it. */
+    NO_ROUTE,
+    /** The result depends on a setting that the copy does not have. */
+    UNAPPLIED_SETTING,
     OTHER
   }
 
@@ -45,6 +50,34 @@ public record FailureResult(
   public Optional<String> reasonToSkip() {
     return gap.filter(cause -> cause == Gap.NO_VOLUME && outcome == Outcome.INCONCLUSIVE)
         .map(_ -> "the data directory is not on a volume");
+  }
+
+  /**
+   * This result on a copy that lacks {@code settings}, on which it depends. A harm still counts.
+   */
+  public FailureResult without(List<String> settings) {
+    if (settings.isEmpty()) {
+      return this;
+    }
+    String remark = "not tested: the result depends on " + String.join(" and ", settings);
+    return new FailureResult(
+        failure,
+        run,
+        outcome.worse(Outcome.INCONCLUSIVE),
+        harms,
+        outage,
+        outageAtLeast,
+        worstCase,
+        lostWrites,
+        lostWritesAtLeast,
+        twoPrimaries,
+        recovered,
+        commitTime,
+        proxySessions,
+        timings,
+        Stream.concat(remarks.stream(), Stream.of(remark)).toList(),
+        notTested,
+        gap.or(() -> Optional.of(Gap.UNAPPLIED_SETTING)));
   }
 
   /** Empty if the outage is unknown or only a lower bound. */
@@ -81,7 +114,7 @@ public record FailureResult(
           case NO_WRITES -> exactOutage().isPresent();
           case TOO_SLOW, AT_RISK ->
               exactOutage().isPresent() && !has(Harm.NO_WRITES) && !has(Harm.TOO_SLOW);
-          case MISROUTED, FALSE_FAILOVER, HANGING_SESSIONS -> true;
+          case MISROUTED, FALSE_FAILOVER, HANGING_SESSIONS, DROPPED_SESSIONS -> true;
         };
   }
 }

@@ -3,19 +3,26 @@ package dev.ordeal.assess.failures;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.evidence.ProxyChecks;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.pages.PageFrame;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Writes the scenario of a standard failure, with the waits that follow from the timings of an
  * environment.
+ *
+ * @param original the plan without any advice, whose limits the targeted failures exceed
  */
-public record FailureScenarios(EnvironmentPlan plan, Timings timings, RecoveryObjective objective) {
+public record FailureScenarios(
+    EnvironmentPlan plan, EnvironmentPlan original, Timings timings, RecoveryObjective objective) {
+  private static final double LONGEST_IDLE_TIME = 300;
+
   /** The outage of a proxy with unknown settings, and of a busy machine. */
   private static final double ALLOWANCE = 15;
 
@@ -39,8 +46,8 @@ public record FailureScenarios(EnvironmentPlan plan, Timings timings, RecoveryOb
                     failure.title(),
                     JsonMapper.shared().writeValueAsString(environment),
                     RecoveryObjective.WRITES_PER_SECOND,
-                    watchesSessions ? ", long-sessions: 2" : "",
-                    time(90 + 3 * timings.loopWait())));
+                    watchesSessions ? ", long-sessions: 2" : idleClients(failure),
+                    time(settle())));
     String first =
         reconfigure
             .map(keys ->
@@ -58,6 +65,8 @@ public record FailureScenarios(EnvironmentPlan plan, Timings timings, RecoveryOb
             .replace("${LEASE}", time(timings.ttl() + timings.loopWait()))
             .replace("${CYCLE}", time(timings.loopWait() + 5))
             .replace("${CLOSING}", time(closing))
+            .replace("${IDLE}", time(idleTime()))
+            .replace("${CHECK}", time(checkTime()))
             .replace("${LAG}", time(objective.lag()))
             .replace("${REPLICA}", isSynchronous ? "synchronous-standby" : "any-replica")
             .replace("${PROXY}", entry()));
@@ -69,6 +78,7 @@ public record FailureScenarios(EnvironmentPlan plan, Timings timings, RecoveryOb
     boolean waitsForLag = failure == StandardFailure.LAGGING_REPLICATION && isSynchronous;
     objective
         .rto()
+        .filter(_ -> !failure.isTargeted())
         .ifPresent(rto ->
             text.append(
                 "  writes-out: { at-most: %s }\n"
@@ -80,6 +90,27 @@ public record FailureScenarios(EnvironmentPlan plan, Timings timings, RecoveryOb
                 "  acknowledged-writes-lost: { at-most: %d }\n"
                     .formatted(objective.allowedLoss())));
     return text.toString();
+  }
+
+  private String idleClients(StandardFailure failure) {
+    return failure.hasIdleClients()
+        ? ", idle-clients: 2, idle-interval: "
+            + time(failure == StandardFailure.IDLE_SESSIONS ? idleTime() : 1)
+        : "";
+  }
+
+  private double idleTime() {
+    return 2
+        + original.route().proxies().stream()
+            .mapToDouble(
+                proxy -> Math.min(LONGEST_IDLE_TIME, proxy.connections().idleTimeout().toSeconds()))
+            .findFirst()
+            .orElse(0);
+  }
+
+  /** Long enough for one health check, and too short for three. */
+  private double checkTime() {
+    return 0.5 + Timings.of(original).checks().map(ProxyChecks::inter).orElse(0.0);
   }
 
   /** After this time writes are taken not to resume. Other agents do not tell their timings. */
@@ -98,17 +129,35 @@ public record FailureScenarios(EnvironmentPlan plan, Timings timings, RecoveryOb
         .orElse("proxy");
   }
 
-  /** A rough estimate of the seconds of one run, with the recovery. */
-  public double duration(StandardFailure failure) {
-    boolean isLong =
-        failure.waitsForLease()
-            || failure == StandardFailure.STORE_OUTAGE
-            || failure == StandardFailure.FULL_DISK;
-    int startAndEnd =
-        plan.offers(Capability.MANAGED_SETTINGS) || plan.offers(Capability.RUNNING_CLUSTER)
-            ? 20
-            : 70;
-    return startAndEnd + 3 * timings.loopWait() + (isLong ? timings.failover() : 0);
+  /** The usual seconds until a new cluster is ready. */
+  public double start() {
+    return plan.offers(Capability.RUNNING_CLUSTER)
+        ? 0
+        : plan.offers(Capability.MANAGED_SETTINGS) ? 10 + timings.loopWait() : 60;
+  }
+
+  /** The usual seconds of one run on a cluster that is ready, with the recovery. */
+  public double duration(StandardFailure failure, List<Harm> expected) {
+    double cycle = timings.loopWait();
+    double failover =
+        expected.contains(Harm.NO_WRITES) ? patience() : timings.ttl() + 0.5 * timings.rise();
+    double steps =
+        switch (failure) {
+          case POWER_LOSS, HOST_LOSS, FROZEN_AGENT -> failover;
+          case LAGGING_REPLICATION -> objective.lag() + failover;
+          case ISOLATED_PRIMARY -> failover + 5;
+          case STORE_OUTAGE, LONG_REPLICA_OUTAGE -> timings.ttl() + cycle;
+          case FULL_DISK, LONE_PRIMARY -> patience();
+          case IDLE_SESSIONS -> 2 * idleTime();
+          case PROXY_LOSS, REPLICA_LOSS -> expected.isEmpty() ? 5 : failover;
+          case NETWORK_BLIP, SERVER_CRASH, SWITCHOVER, FAILED_CHECK -> 5 + cycle / 2;
+        };
+    double recovery = expected.contains(Harm.NOT_RECOVERED) ? settle() + start() : 5 + cycle / 2;
+    return 6 + cycle / 2 + steps + recovery;
+  }
+
+  private double settle() {
+    return 90 + 3 * timings.loopWait();
   }
 
   public static String time(double seconds) {

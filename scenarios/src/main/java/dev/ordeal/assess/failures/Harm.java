@@ -3,7 +3,7 @@ package dev.ordeal.assess.failures;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.ordeal.yaml.Scalars;
 
-/** The kinds of harm that an assessment can observe under a failure, the worst first. */
+/** The kinds of harm that an assessment can predict or observe under a failure, the worst first. */
 public enum Harm {
   LOST_WRITES("acknowledged writes are lost"),
   MISROUTED("writes reach a read-only server"),
@@ -13,13 +13,19 @@ public enum Harm {
   TOO_SLOW("writes resume later than the RTO"),
   FALSE_FAILOVER("the leader changes needlessly"),
   HANGING_SESSIONS("sessions hang on the old primary"),
-  /** The run met the RTO, but the worst case does not. */
-  AT_RISK("the settings allow a longer outage than the RTO");
+  /** The worst case exceeds the RTO, although no run has. */
+  AT_RISK("writes can resume later than the RTO"),
+  DROPPED_SESSIONS("the proxy closes healthy sessions");
 
   private final String clause;
 
   Harm(String clause) {
     this.clause = clause;
+  }
+
+  /** Whether a cluster that comes to this harm misses {@code objective}. */
+  public boolean misses(RecoveryObjective objective) {
+    return this == LOST_WRITES ? objective.rpo().isPresent() : this != DROPPED_SESSIONS;
   }
 
   public String clause() {

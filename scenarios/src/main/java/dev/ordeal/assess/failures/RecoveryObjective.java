@@ -18,12 +18,20 @@ public record RecoveryObjective(Optional<Double> rto, Optional<Double> rpo) {
     return rto.isPresent() || rpo.isPresent();
   }
 
+  public boolean isExceededBy(double outage) {
+    return rto.filter(limit -> outage > limit).isPresent();
+  }
+
+  public boolean allowsNoLoss() {
+    return rpo.isPresent() && allowedLoss() == 0;
+  }
+
   public long allowedLoss() {
     return (long) (rpo.orElse(0.0) * WRITES_PER_SECOND);
   }
 
   /** How long replication stalls before the power loss: longer than the RPO allows. */
-  double lag() {
+  public double lag() {
     return rpo.orElse(0.0) + 1;
   }
 

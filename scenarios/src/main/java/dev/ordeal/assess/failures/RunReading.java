@@ -11,6 +11,7 @@ import dev.ordeal.engine.StepsCompleted;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.FaultMarked.Reason;
 import dev.ordeal.evidence.Evidence;
+import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.safety.ObservedFact;
 import dev.ordeal.safety.OutageFigures;
@@ -40,7 +41,7 @@ public final class RunReading {
   }
 
   public FailureResult result(
-      StandardFailure failure, String folder, Timings timings, boolean waitsForOneStandby) {
+      StandardFailure failure, String folder, Timings timings, CommitMode mode) {
     RunSafety safety = RunSafety.of(run.evidence(), judgement.verdicts());
     Optional<Long> lost = boxed(safety.lostWrites()).map(Math::round);
     Optional<Boolean> split =
@@ -56,16 +57,17 @@ public final class RunReading {
     if (writesBeforeFault().anyMatch(write -> write.error().equals(Optional.of(READ_ONLY)))) {
       harms.add(Harm.MISROUTED);
     }
+    if (failure.hasIdleClients()
+        && run.evidence().of(Event.ClientInterrupted.class).findAny().isPresent()) {
+      harms.add(Harm.DROPPED_SESSIONS);
+    }
     if (isBlocked()) {
       harms.add(Harm.NO_WRITES);
       harms.remove(Harm.TOO_SLOW);
     }
     Optional<Double> worst =
-        timings
-            .worstCase(failure, waitsForOneStandby)
-            .filter(_ -> !isBlocked() && areTimingsKnown(timings));
-    if (!harms.contains(Harm.TOO_SLOW)
-        && worst.flatMap(time -> objective.rto().filter(rto -> time > rto)).isPresent()) {
+        timings.worstCase(failure, mode).filter(_ -> !isBlocked() && areTimingsKnown(timings));
+    if (!harms.contains(Harm.TOO_SLOW) && worst.filter(objective::isExceededBy).isPresent()) {
       harms.add(Harm.AT_RISK);
     }
     Figure writesOut = OutageFigures.length(judgement.verdicts(), safety);
@@ -89,7 +91,9 @@ public final class RunReading {
     return new FailureResult(
         failure,
         folder,
-        harms.contains(Harm.MISROUTED) ? Outcome.FAIL : judgement.outcome(),
+        harms.contains(Harm.MISROUTED) || harms.contains(Harm.AT_RISK)
+            ? Outcome.FAIL
+            : judgement.outcome(),
         List.copyOf(harms),
         outage,
         Optional.of(true).filter(_ -> writesOut.isLowerBound()),
@@ -109,7 +113,14 @@ public final class RunReading {
         gap());
   }
 
+  private boolean hasNoRoute() {
+    return run.evidence().hasNoted(new NotedFact.WritesDoNotPass());
+  }
+
   private Optional<FailureResult.Gap> gap() {
+    if (hasNoRoute()) {
+      return Optional.of(FailureResult.Gap.NO_ROUTE);
+    }
     if (judgement.verdicts().stream().noneMatch(each -> each.outcome() == Outcome.INCONCLUSIVE)) {
       return Optional.empty();
     }
@@ -159,11 +170,13 @@ public final class RunReading {
   }
 
   private boolean isBlocked() {
-    return isBroken(StepsCompleted.PROMISE) && ended("expect").anyMatch(Event.StepEnded::failed);
+    return hasNoRoute()
+        || (isBroken(StepsCompleted.PROMISE) && ended("expect").anyMatch(Event.StepEnded::failed));
   }
 
   private Optional<Boolean> recovered() {
     return ended(Event.StepStarted.SETTLE)
+        .filter(_ -> !hasNoRoute())
         .filter(end -> end.done() || (end.failed() && isBroken(StepsCompleted.PROMISE)))
         .findFirst()
         .map(Event.StepEnded::done);

@@ -20,7 +20,11 @@ public enum StandardFailure {
   HOST_LOSS("the primary and a store member fail"),
   PROXY_LOSS("a proxy dies"),
   FROZEN_AGENT("the agent of the primary freezes"),
-  FULL_DISK("the disk of the primary is full");
+  FULL_DISK("the disk of the primary is full"),
+  LONE_PRIMARY("the primary loses its standbys, fails, and is replaced by hand"),
+  LONG_REPLICA_OUTAGE("a replica is down for 224 MB of WAL"),
+  IDLE_SESSIONS("sessions are idle"),
+  FAILED_CHECK("one health check of the primary fails");
 
   private final String title;
 
@@ -36,6 +40,18 @@ public enum StandardFailure {
   @JsonValue
   public String word() {
     return Scalars.word(this);
+  }
+
+  /**
+   * Whether it serves to test one rule, and so runs only if that predicts a harm, or on request.
+   */
+  public boolean isTargeted() {
+    return compareTo(LONE_PRIMARY) >= 0;
+  }
+
+  /** Whether it shows if sessions survive. */
+  boolean hasIdleClients() {
+    return this == IDLE_SESSIONS || this == FAILED_CHECK;
   }
 
   /** Whether writes can resume only after the leader key has expired. */

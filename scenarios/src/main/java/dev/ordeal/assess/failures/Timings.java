@@ -45,7 +45,7 @@ public record Timings(
   }
 
   /** The longest time until the proxy gives up a silent server, whose checks time out. */
-  double fall() {
+  public double fall() {
     return checks
         .map(each ->
             each.fall() * each.inter() + each.inter() + (each.fall() - 1) * each.fastinter())
@@ -66,15 +66,18 @@ public record Timings(
   }
 
   /** Empty if the settings give no bound. */
-  Optional<Double> worstCase(StandardFailure failure, boolean waitsForOneStandby) {
+  public Optional<Double> worstCase(StandardFailure failure, CommitMode mode) {
+    // The proxy finds the new primary while that waits for a standby.
+    double resumption = TAKEOVER + Math.max(rise(), mode.delaysFirstCommit() ? loopWait : 0);
     return switch (failure) {
       case POWER_LOSS, LAGGING_REPLICATION, ISOLATED_PRIMARY, FROZEN_AGENT ->
-          Optional.of(failover());
+          Optional.of(Math.max(ttl + loopWait + resumption, fall()));
       // One cycle to notice the crash, and one to promote the restarted server.
-      case SERVER_CRASH -> Optional.of(2 * loopWait + TAKEOVER + rise());
-      case SWITCHOVER -> Optional.of(loopWait + TAKEOVER + rise());
-      case REPLICA_LOSS -> Optional.of(ttl + loopWait + TAKEOVER).filter(_ -> waitsForOneStandby);
-      case STORE_OUTAGE, NETWORK_BLIP, HOST_LOSS, PROXY_LOSS, FULL_DISK -> Optional.empty();
+      case SERVER_CRASH -> Optional.of(2 * loopWait + resumption);
+      case SWITCHOVER -> Optional.of(loopWait + resumption);
+      case REPLICA_LOSS ->
+          Optional.of(ttl + loopWait + TAKEOVER).filter(_ -> mode.waitsForOneStandby());
+      default -> Optional.empty();
     };
   }
 

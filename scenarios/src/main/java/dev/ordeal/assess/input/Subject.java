@@ -1,15 +1,11 @@
 package dev.ordeal.assess.input;
 
 import dev.ordeal.assess.input.UserFile.Kind;
-import dev.ordeal.environment.configuration.HaproxyCheck;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniFile;
-import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.environment.plan.Drafts;
-import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.world.AtomicFile;
@@ -20,11 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -121,6 +115,17 @@ public record Subject(
         .dumpToString(JsonMapper.shared().convertValue(keys, Map.class));
   }
 
+  /** Patroni's {@code scope}, or else the name of the environment. */
+  public String name() {
+    return files.stream()
+        .filter(file -> file.kind() == Kind.PATRONI)
+        .map(file -> file.json("scope").asString(""))
+        .filter(scope -> !scope.isBlank())
+        .findFirst()
+        .orElseGet(() ->
+            isDerived() ? String.valueOf(files.getFirst().path().getFileName()) : plan.name());
+  }
+
   /** Whether its environment was derived from the files of Patroni and HAProxy. */
   public boolean isDerived() {
     return !assumptions.isEmpty();
@@ -136,64 +141,6 @@ public record Subject(
     }
     return Sha256.of(
         all.append(Sha256.of(environment)).toString().getBytes(StandardCharsets.UTF_8));
-  }
-
-  /** The value of a dynamic setting, in lower case; empty if it is absent or unknown. */
-  public Optional<String> dynamic(String path) {
-    Stream<String> values =
-        plan.offers(Capability.MANAGED_SETTINGS)
-            ? Stream.of(
-                    JsonMapper.shared()
-                        .<JsonNode>valueToTree(DynamicConfiguration.of(plan, Map.of()))
-                        .at("/" + path.replace('.', '/')))
-                .filter(JsonNode::isValueNode)
-                .map(value -> value.asString(""))
-            : UserFile.ofKind(files, Kind.PATRONI).stream()
-                .flatMap(file -> file.patroni().flatMap(each -> each.setting(path)).stream());
-    return values.findFirst().map(value -> value.toLowerCase(Locale.ROOT));
-  }
-
-  /** Whether a dynamic setting is known to be on. */
-  public boolean isOn(String path) {
-    return dynamic(path).filter(PatroniModes::isTrue).isPresent();
-  }
-
-  /** Whether Patroni refuses to lead without a watchdog device. */
-  public boolean requiresWatchdog() {
-    List<UserFile> nodes = UserFile.ofKind(files, Kind.PATRONI);
-    return !nodes.isEmpty()
-        && nodes.stream()
-            .allMatch(file -> file.json("watchdog.mode").asString("").startsWith("require"));
-  }
-
-  /** Whether the proxy is known to choose the server for writes without asking the agents. */
-  public boolean checksOnlyPorts() {
-    return plan.offers(Capability.MANAGED_SETTINGS)
-        ? plan.route().proxies().stream().anyMatch(proxy -> proxy.check() == ProxyPlan.Check.TCP)
-        : UserFile.ofKind(files, Kind.HAPROXY).stream()
-            .flatMap(file -> file.writes().stream())
-            .map(section -> HaproxyCheck.of(section).kind())
-            .anyMatch(kind ->
-                !List.of(
-                        HaproxyCheck.Kind.HTTP, HaproxyCheck.Kind.EXTERNAL, HaproxyCheck.Kind.OTHER)
-                    .contains(kind));
-  }
-
-  /**
-   * Whether HAProxy has a port for synchronous or asynchronous standbys, neither of which exists in
-   * quorum mode.
-   */
-  public boolean routesBySyncState() {
-    return UserFile.ofKind(files, Kind.HAPROXY).stream()
-        .anyMatch(file ->
-            Pattern.compile("(?m)^[^#\\n]*\\s/(a|read-only-)?sync").matcher(file.text()).find());
-  }
-
-  /** Whether an absent dynamic setting is known to have its default. */
-  public boolean hasKnownSettings() {
-    return plan.offers(Capability.MANAGED_SETTINGS)
-        || UserFile.ofKind(files, Kind.PATRONI).stream()
-            .anyMatch(file -> file.at("bootstrap.dcs").isPresent());
   }
 
   /** The lowest limit of HAProxy's sessions that the files set. */

@@ -9,17 +9,20 @@ import dev.ordeal.assess.Assessor;
 import dev.ordeal.assess.Regressions;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.input.ClusterFacts;
+import dev.ordeal.assess.input.ReportedCluster;
 import dev.ordeal.assess.input.SameClusterCheck;
 import dev.ordeal.assess.input.Subject;
 import dev.ordeal.assess.input.UserFile;
 import dev.ordeal.cli.options.AssessOptions;
 import dev.ordeal.cli.options.DrillOptions;
+import dev.ordeal.cli.options.FactOptions;
 import dev.ordeal.cli.options.InputErrors;
 import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.options.TrialOptions;
 import dev.ordeal.cli.output.AssessmentPrinter;
 import dev.ordeal.cli.results.JudgedRun;
+import dev.ordeal.cli.results.ReviewResult;
 import dev.ordeal.cli.results.RunResult;
 import dev.ordeal.environment.compose.ComposeFailed;
 import dev.ordeal.environment.compose.ComposeProject;
@@ -27,10 +30,13 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.evidence.Sha256;
 import dev.ordeal.evidence.UnreadableEvidence;
+import dev.ordeal.live.existing.PatroniApi;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.trials.FolderLock;
 import dev.ordeal.trials.Folders;
 import dev.ordeal.world.AtomicFile;
+import dev.ordeal.world.RealWorld;
+import dev.ordeal.world.World;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -52,19 +58,20 @@ import picocli.CommandLine.Parameters;
     name = "assess",
     description = {
       "Finds the weaknesses of your cluster, and tries the changes that fix them.",
-      "Runs twelve standard failures on a copy. Your files are never changed. After an"
-          + " interruption, the same command continues."
+      "Reviews the settings, and then runs standard failures on a copy. Your files and your"
+          + " cluster are never changed. After an interruption, the same command continues."
     })
 public final class AssessCommand extends Subcommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
       description =
-          "patroni.yml, the output of `patronictl show-config` and haproxy.cfg; or a Compose"
-              + " project; or an environment file.")
+          "patroni.yml, the output of `patronictl show-config` or the URL of Patroni, and haproxy.cfg;"
+              + " or a Compose project; or an environment file.")
   private List<Path> paths = List.of();
 
   @Mixin private AssessOptions options = new AssessOptions();
+  @Mixin private FactOptions facts = new FactOptions();
 
   @Option(
       names = "--baseline",
@@ -98,34 +105,69 @@ public final class AssessCommand extends Subcommand {
             errors.add(
                 "--baseline: it has %s; use the same --rto and --rpo"
                     .formatted(before.exists() ? before.text() : "no objective")));
+    ClusterFacts stated = facts.facts(errors);
     errors.addAll(resultFiles.problems());
     ResultFiles.problem("--markdown", markdown).ifPresent(errors::add);
     runs.check(errors);
     var problems = new Problems();
-    List<UserFile> files =
-        paths.stream().distinct().flatMap(path -> UserFile.read(path, problems).stream()).toList();
-    if (problems.isEmpty()) {
+    Optional<ReportedCluster> running = runningCluster();
+    List<UserFile> given =
+        paths.stream()
+            .distinct()
+            .filter(path -> !isUrl(path))
+            .flatMap(path -> UserFile.read(path, problems).stream())
+            .toList();
+    requireNone(problems);
+    List<UserFile> files = running.map(cluster -> cluster.files(given, problems)).orElse(given);
+    if (running.isEmpty()) {
       SameClusterCheck.check(files, problems);
     }
     requireNone(problems);
-
-    Path folder = folder(files);
+    Path folder = folder(files, request);
     try (var _ = FolderLock.of(folder, "--runs")) {
-      return assess(files, request, earlier, folder);
+      return assess(new Input(files, running, stated), request, earlier, folder);
     }
   }
 
+  /**
+   * @param files with those that stand for {@code running}
+   */
+  private record Input(
+      List<UserFile> files, Optional<ReportedCluster> running, ClusterFacts stated) {}
+
+  private static boolean isUrl(Path path) {
+    return path.toString().matches("https?:/.*");
+  }
+
+  private Optional<ReportedCluster> runningCluster() {
+    List<Path> urls = paths.stream().distinct().filter(AssessCommand::isUrl).toList();
+    if (urls.size() > 1) {
+      errors.add("there are several URLs; name one, since each member reports the whole cluster");
+    }
+    requireValidInput();
+    return urls.stream()
+        .findFirst()
+        .map(url -> new PatroniApi(url.toString()))
+        .map(api -> new ReportedCluster(api.url(), api::get));
+  }
+
   private ExitCode assess(
-      List<UserFile> files, Assessor.Request request, Optional<Assessment> earlier, Path folder)
+      Input input, Assessor.Request request, Optional<Assessment> earlier, Path folder)
       throws IOException {
+    World world = RealWorld.of(request.seed());
     var problems = new Problems();
     var printer = new AssessmentPrinter(resultFiles.textOut(spec.commandLine()));
     Assessor assessor;
     DrillSession session;
     try {
-      Optional<Subject> subject = subject(files, folder, problems);
+      Optional<Subject> subject = subject(input, folder, problems);
       requireNone(problems);
-      assessor = new Assessor(subject.orElseThrow(), request, folder, printer);
+      assessor = new Assessor(subject.orElseThrow(), request, folder, world);
+      if (request.depth() == Assessor.Depth.REVIEW) {
+        Assessment review = assessor.review();
+        printer.printSubject(review);
+        return report(review, earlier, folder, printer);
+      }
       if (assessor.sets().isEmpty()) {
         throw invalidInput(
             paths.getFirst()
@@ -134,7 +176,8 @@ public final class AssessCommand extends Subcommand {
       }
       TrialOptions.checkCopies(assessor.sets(), errors, problems);
       requireNone(problems);
-      printer.printPlan(assessor.state(false));
+      printer.printSubject(assessor.state(false));
+      printer.printReview(new AssessmentText(assessor.state(false), List.of()));
       session =
           new DrillSession(
               drill,
@@ -152,7 +195,9 @@ public final class AssessCommand extends Subcommand {
     printer.out().println("folder: " + folder);
     try (session;
         var scratch = new ScratchFolder()) {
-      return report(assessor.run(scratch.path(), session.drill()), earlier, folder, printer);
+      assessor.review();
+      return report(
+          assessor.run(scratch.path(), session.drill(), printer, world), earlier, folder, printer);
     } catch (CancellationException interrupted) {
       return ExitCode.COULD_NOT_RUN;
     }
@@ -172,13 +217,20 @@ public final class AssessCommand extends Subcommand {
     }
   }
 
-  /** That of an unfinished assessment with the same files and options, or else a new one. */
-  private Path folder(List<UserFile> files) {
+  /**
+   * That of a review or an unfinished assessment with the same files and options, or else a new
+   * one.
+   */
+  private Path folder(List<UserFile> files, Assessor.Request request) {
     String identity =
         files.stream().map(file -> file.path().toAbsolutePath().normalize() + file.text()).toList()
-            + options.identity();
-    String name =
-        "assess-" + Sha256.of(identity.getBytes(StandardCharsets.UTF_8)).substring(0, 8) + "-";
+            + options.identity()
+            + facts.identity();
+    String hash = Sha256.of(identity.getBytes(StandardCharsets.UTF_8)).substring(0, 8);
+    if (request.depth() == Assessor.Depth.REVIEW) {
+      return runs.path().resolve("review-" + hash);
+    }
+    String name = "assess-" + hash + "-";
     return Stream.iterate(1, number -> number + 1)
         .map(number -> runs.path().resolve(name + number))
         .filter(folder ->
@@ -187,21 +239,27 @@ public final class AssessCommand extends Subcommand {
         .orElseThrow();
   }
 
-  private Optional<Subject> subject(List<UserFile> files, Path folder, Problems problems)
+  private Optional<Subject> subject(Input input, Path folder, Problems problems)
       throws IOException {
+    List<UserFile> files = input.files();
+    if (input.running().isPresent()) {
+      return input.running().get().subject(files, input.stated(), folder, problems);
+    }
     return switch (files.getFirst().kind()) {
       case PATRONI, DYNAMIC, HAPROXY ->
-          Subject.ofConfiguration(files, ClusterFacts.UNKNOWN, folder, problems);
-      case ENVIRONMENT -> Subject.ofEnvironment(files.getFirst(), ClusterFacts.UNKNOWN, problems);
+          Subject.ofConfiguration(files, input.stated(), folder, problems);
+      case ENVIRONMENT -> Subject.ofEnvironment(files.getFirst(), input.stated(), problems);
       case COMPOSE ->
           Subject.ofEnvironment(
-              adopt(folder.toAbsolutePath().normalize(), problems), ClusterFacts.UNKNOWN, problems);
+              adopt(folder.toAbsolutePath().normalize(), problems), input.stated(), problems);
     };
   }
 
   private UserFile adopt(Path folder, Problems problems) throws IOException {
     if (!options.usesContainers()) {
-      throw invalidInput("--world: a Compose project cannot be simulated; remove this option");
+      throw invalidInput(
+          paths.getFirst()
+              + ": a Compose project is read by starting it; remove --plan and --world, or name its patroni.yml and haproxy.cfg");
     }
     Path file = folder.resolve(Subject.FILE);
     String draft;
@@ -249,7 +307,7 @@ public final class AssessCommand extends Subcommand {
                   RunResult.of(run.folder(), run.evidence(), run.judgement(), run.safety())));
     }
     requireValidInput();
-    resultFiles.write(results, assessment.skipped());
+    resultFiles.write(results, assessment.skipped(), Optional.of(ReviewResult.of(assessment)));
     return ExitCode.of(regressions.map(Regressions::outcome).orElseGet(assessment::outcome));
   }
 }

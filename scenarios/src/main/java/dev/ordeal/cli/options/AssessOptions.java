@@ -15,7 +15,6 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code assess} that select the failures and set the recovery objective. */
 public final class AssessOptions {
-  private static final int QUICK = 4;
 
   @Option(
       names = "--rto",
@@ -28,6 +27,11 @@ public final class AssessOptions {
       paramLabel = "TIME",
       description = "The longest time whose acknowledged writes may be lost, such as 0.")
   private @Nullable String rpo;
+
+  @Option(
+      names = "--plan",
+      description = "Only reviews the settings, without containers. Nothing is tested.")
+  private boolean plan;
 
   @Option(names = "--quick", description = "Runs only the first four failures that apply.")
   private boolean quick;
@@ -60,7 +64,7 @@ public final class AssessOptions {
   private @Nullable Long seed;
 
   public boolean usesContainers() {
-    return world.equals(TrialOptions.CONTAINERS);
+    return !plan && world.equals(TrialOptions.CONTAINERS);
   }
 
   /** The same for the same options. */
@@ -91,9 +95,12 @@ public final class AssessOptions {
     return new Assessor.Request(
         objective,
         failures,
-        quick ? QUICK : names.size(),
-        !noProof,
-        TrialOptions.isSimulated(world, errors),
+        !only.isEmpty(),
+        quick,
+        plan
+            ? Assessor.Depth.REVIEW
+            : noProof ? Assessor.Depth.RUNS : Assessor.Depth.RUNS_WITH_ADVICE,
+        TrialOptions.isSimulated(world, errors) && !plan,
         Seeds.orRandom(seed),
         mayLoseCommits);
   }

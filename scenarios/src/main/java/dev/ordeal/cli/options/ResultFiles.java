@@ -1,6 +1,7 @@
 package dev.ordeal.cli.options;
 
 import dev.ordeal.cli.results.ResultWriter;
+import dev.ordeal.cli.results.ReviewResult;
 import dev.ordeal.cli.results.RunResult;
 import dev.ordeal.cli.results.TrialResults;
 import dev.ordeal.trials.FinishedTrial;
@@ -74,11 +75,17 @@ public final class ResultFiles {
 
   /** Writes the requested files. */
   public void write(List<RunResult> results, List<SkippedScenario> skipped) {
+    write(results, skipped, Optional.empty());
+  }
+
+  /** The same with the review of an assessment. */
+  public void write(
+      List<RunResult> results, List<SkippedScenario> skipped, Optional<ReviewResult> review) {
     if (junitXml != null) {
-      ResultWriter.writeJUnitXml(junitXml, results, skipped);
+      ResultWriter.writeJUnitXml(junitXml, results, skipped, review);
     }
     if (metrics != null) {
-      ResultWriter.writeMetrics(metrics, results);
+      ResultWriter.writeMetrics(metrics, results, review);
     }
   }
 

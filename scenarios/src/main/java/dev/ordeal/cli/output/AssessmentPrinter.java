@@ -2,6 +2,8 @@ package dev.ordeal.cli.output;
 
 import dev.ordeal.assess.Assessment;
 import dev.ordeal.assess.AssessmentFiles;
+import dev.ordeal.assess.AssessmentSummary;
+import dev.ordeal.assess.AssessmentTables;
 import dev.ordeal.assess.AssessmentText;
 import dev.ordeal.assess.Assessor;
 import dev.ordeal.assess.advice.Weakness;
@@ -15,18 +17,28 @@ import dev.ordeal.trials.TrialSeries;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 
-/** Prints the progress and the result of an assessment. */
+/** Prints the review, the progress and the result of an assessment. */
 public record AssessmentPrinter(PrintWriter out) implements Assessor.Progress {
-  public void printPlan(Assessment assessment) {
-    line("cluster: " + assessment.tested().cluster());
+  /** What is assessed, and what had to be assumed. */
+  public void printSubject(Assessment assessment) {
+    line("cluster: " + new AssessmentSummary(assessment).cluster());
     assessment.tested().assumptions().forEach(each -> line("assumed: " + each));
     assessment.tested().notes().forEach(each -> line("note: " + each));
-    new AssessmentText(assessment, List.of()).skipped().forEach(this::line);
+  }
+
+  /** The review that precedes the runs. */
+  public void printReview(AssessmentText text) {
+    if (text.assessment().review().filter(Assessment.Forecasts::isComplete).isPresent()) {
+      text.tables().predicted().forEach(this::table);
+    }
+    weaknesses(text);
+    line("");
+    text.skipped().forEach(this::line);
   }
 
   @Override
@@ -36,22 +48,31 @@ public record AssessmentPrinter(PrintWriter out) implements Assessor.Progress {
   }
 
   @Override
-  public void begins(StandardFailure failure, int number, int of, double secondsLeft) {
+  public void begins(StandardFailure failure, int number, int of, Optional<Duration> left) {
     line(
-        "%d/%d %s (about %d min left)"
-            .formatted(number, of, failure.title(), Math.max(1, Math.round(secondsLeft / 60))));
+        "%d/%d %s%s"
+            .formatted(
+                number,
+                of,
+                failure.title(),
+                left.map(time ->
+                        " (about %d min left in all)"
+                            .formatted(Math.max(1, Math.round(time.toSeconds() / 60.0))))
+                    .orElse("")));
   }
 
   @Override
   public void ended(FailureResult result) {
-    List<String> cells = AssessmentText.cells(result);
     line(
         result
             .reasonToSkip()
             .map("    does not apply: "::concat)
             .orElse(
                 "    %s; without writes: %s, lost writes: %s"
-                    .formatted(cells.getLast(), cells.get(1), cells.get(3))));
+                    .formatted(
+                        AssessmentTables.cells(result).getLast(),
+                        AssessmentTables.outage(result),
+                        AssessmentTables.lostWrites(result))));
   }
 
   @Override
@@ -67,23 +88,51 @@ public record AssessmentPrinter(PrintWriter out) implements Assessor.Progress {
   }
 
   public void print(AssessmentText text, Path folder) {
-    for (AssessmentText.Table table : text.tables()) {
-      stage(table.title());
-      out.println(
-          TextTable.bordered(
-              table.rows(),
-              IntStream.range(0, AssessmentText.COLUMNS.size())
-                  .mapToObj(i ->
-                      TextTable.<AssessmentText.Row>text(
-                          AssessmentText.COLUMNS.get(i), row -> row.cells().get(i)))
-                  .toList()));
-    }
+    AssessmentTables tables = text.tables();
+    (text.assessment().isReviewOnly() ? tables.predicted() : tables.measured())
+        .forEach(this::table);
     text.sideEffects().forEach(this::line);
     text.limits().forEach(this::line);
+    weaknesses(text);
+    for (AssessmentText.Step step : text.change()) {
+      line("");
+      line(step.sentence());
+      step.code().lines().forEach(code -> line("  " + code.replace('\t', ' ')));
+    }
+    line("");
+    line("page: " + folder.resolve(AssessmentFiles.PAGE));
+    Optional.of(folder.resolve(AssessmentFiles.OBJECTIVE))
+        .filter(Files::exists)
+        .ifPresent(file ->
+            line(
+                "for a certificate, review the objective and run: "
+                    + ShellCommand.of("certify", file.toString())));
+    text.comparison().forEach(this::line);
+    line(text.summary().headline() + ".");
+  }
+
+  private void table(AssessmentTables.Table table) {
+    stage(table.title());
+    out.println(
+        TextTable.bordered(
+            table.rows(),
+            IntStream.range(0, table.columns().size())
+                .mapToObj(i ->
+                    TextTable.<AssessmentTables.Row>text(
+                        table.columns().get(i), row -> row.cells().get(i)))
+                .toList()));
+  }
+
+  private void weaknesses(AssessmentText text) {
     int number = 0;
     for (Weakness weakness : text.assessment().weaknesses()) {
       line("");
-      line(++number + ". " + weakness.sentence());
+      line(
+          "%d. %s%s"
+              .formatted(
+                  ++number,
+                  weakness.misses(text.assessment().objective()) ? "" : "Warning: ",
+                  weakness.sentence()));
       weakness
           .advice()
           .ifPresent(advice -> {
@@ -92,24 +141,8 @@ public record AssessmentPrinter(PrintWriter out) implements Assessor.Progress {
               line("   Price: " + advice.price());
             }
           });
-      (weakness.diff() + weakness.command())
-          .lines()
-          .forEach(code -> line("     " + code.replace('\t', ' ')));
+      weakness.source().ifPresent(source -> line("   Rule " + weakness.rule() + ": " + source));
     }
-    line("");
-
-    line("page: " + folder.resolve(AssessmentFiles.PAGE));
-    Optional.of(folder.resolve(AssessmentFiles.PATCH))
-        .filter(Files::exists)
-        .ifPresent(file -> line("all changes: " + file));
-    Optional.of(folder.resolve(AssessmentFiles.OBJECTIVE))
-        .filter(Files::exists)
-        .ifPresent(file ->
-            line(
-                "for a certificate, review the objective and run: "
-                    + ShellCommand.of("certify", file.toString())));
-    text.comparison().forEach(this::line);
-    line(text.headline() + ".");
   }
 
   private void line(String text) {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -55,9 +56,11 @@ final class JUnitXml {
         results.stream().collect(Collectors.groupingBy(JUnitXml::className, Collectors.counting()));
   }
 
-  static String of(List<RunResult> results, List<SkippedScenario> skipped) {
+  static String of(
+      List<RunResult> results, List<SkippedScenario> skipped, Optional<ReviewResult> review) {
     var xml = new JUnitXml(results);
     set(xml.root, "name", "ordeal");
+    review.ifPresent(xml::review);
     results.forEach(xml::suite);
     for (SkippedScenario each : skipped) {
       Element suite = xml.child(xml.root, "testsuite");
@@ -71,6 +74,23 @@ final class JUnitXml {
     count(xml.root);
     set(xml.root, "time", seconds(results.stream().mapToLong(r -> r.duration().toNanos()).sum()));
     return xml.text();
+  }
+
+  private void review(ReviewResult review) {
+    Element suite = child(root, "testsuite");
+    String name = "assessment of " + review.cluster();
+    set(suite, "name", name);
+    for (ReviewResult.Case each : review.cases()) {
+      Element test = testCase(suite, name, each.name(), 0);
+      if (each.isWarning()) {
+        set(child(test, "skipped"), "message", each.message());
+      } else if (each.outcome() != Outcome.PASS) {
+        Element problem = child(test, each.outcome() == Outcome.FAIL ? "failure" : "error");
+        set(problem, "message", each.message());
+        problem.setTextContent(Markup.readable(each.message()));
+      }
+    }
+    count(suite);
   }
 
   private void suite(RunResult result) {

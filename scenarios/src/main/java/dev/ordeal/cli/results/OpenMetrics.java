@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,12 +32,33 @@ final class OpenMetrics {
 
   private OpenMetrics() {}
 
-  static String of(List<RunResult> results) {
+  static String of(List<RunResult> results, Optional<ReviewResult> review) {
     var metrics = new OpenMetrics();
     results.forEach(metrics::add);
+    review.ifPresent(metrics::add);
     return metrics.families.values().stream()
         .map(Family::text)
         .collect(Collectors.joining("", "", "# EOF\n"));
+  }
+
+  private void add(ReviewResult review) {
+    Map<String, String> labels = Map.of("cluster", review.cluster());
+    review
+        .worstCases()
+        .forEach((failure, seconds) ->
+            family(
+                    "ordeal_worst_case_seconds",
+                    Type.GAUGE,
+                    "seconds",
+                    "The longest outage that the settings allow.")
+                .add(with(labels, "failure", failure), seconds));
+    Family weaknesses =
+        family("ordeal_weaknesses", Type.GAUGE, "", "Weaknesses that an assessment found.");
+    List<ReviewResult.Case> found =
+        review.cases().stream().filter(each -> !each.name().equals(ReviewResult.VERDICT)).toList();
+    long warnings = found.stream().filter(ReviewResult.Case::isWarning).count();
+    weaknesses.add(with(labels, "kind", "weakness"), (double) (found.size() - warnings));
+    weaknesses.add(with(labels, "kind", "warning"), (double) warnings);
   }
 
   private void add(RunResult result) {

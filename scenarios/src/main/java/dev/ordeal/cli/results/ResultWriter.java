@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes results into files that other programs read. */
 public final class ResultWriter {
@@ -16,15 +17,19 @@ public final class ResultWriter {
    * @throws UncheckedIOException when the file cannot be written
    */
   public static void writeJUnitXml(
-      Path file, List<RunResult> results, List<SkippedScenario> skipped) {
-    write(file, JUnitXml.of(results, skipped));
+      Path file,
+      List<RunResult> results,
+      List<SkippedScenario> skipped,
+      Optional<ReviewResult> review) {
+    write(file, JUnitXml.of(results, skipped, review));
   }
 
   /**
    * @throws UncheckedIOException when the file cannot be written
    */
-  public static void writeMetrics(Path file, List<RunResult> results) {
-    write(file, OpenMetrics.of(results));
+  public static void writeMetrics(
+      Path file, List<RunResult> results, Optional<ReviewResult> review) {
+    write(file, OpenMetrics.of(results, review));
   }
 
   /**

@@ -22,7 +22,10 @@ class FailureScenariosTest {
             .orElseThrow();
     String text =
         new FailureScenarios(
-                plan, Timings.of(plan), new RecoveryObjective(Optional.empty(), Optional.empty()))
+                plan,
+                plan,
+                Timings.of(plan),
+                new RecoveryObjective(Optional.empty(), Optional.empty()))
             .text(
                 StandardFailure.REPLICA_LOSS,
                 "mine.yaml",

@@ -3,6 +3,7 @@ package dev.ordeal.assess.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.assess.PlantedWeakness;
+import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.yaml.Problems;
@@ -104,9 +105,9 @@ class PatchTest {
     PlantedWeakness.write(folder, "  authentication:", "  use_pg_rewind: true\n  authentication:");
     Files.writeString(folder.resolve("shown"), "ttl: 45\n");
     Subject subject = subject("patroni.yml", "shown");
-    assertThat(subject.dynamic("ttl")).hasValue("45");
-    assertThat(subject.isOn("failsafe_mode")).isFalse();
-    assertThat(subject.isOn("postgresql.use_pg_rewind")).isTrue();
+    assertThat(new ClusterSettings(subject).dynamic("ttl")).hasValue("45");
+    assertThat(new ClusterSettings(subject).isOn("failsafe_mode")).isFalse();
+    assertThat(new ClusterSettings(subject).isOn("postgresql.use_pg_rewind")).isTrue();
     assertThat(folder.resolve("merged-patroni.yml")).content().doesNotContain("made-up");
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.assess.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.assess.PlantedWeakness;
+import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -112,7 +113,7 @@ class PatchedCopyTest {
                 Setting.topology("proxy.count", 2))
             .applied(folder.resolve("scratch"), new Problems())
             .orElseThrow();
-    assertThat(after.dynamic("ttl")).hasValue("25");
+    assertThat(new ClusterSettings(after).dynamic("ttl")).hasValue("25");
     assertThat(after.files().getFirst().json("watchdog.mode").asString()).isEqualTo("required");
     assertThat(after.facts().proxies()).hasValue(2);
     assertThat(after.plan().proxyNames()).hasSize(2);

@@ -9,6 +9,7 @@ import dev.ordeal.pages.Markup;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -95,7 +96,9 @@ class JUnitXmlTest {
     Document document =
         DocumentBuilderFactory.newDefaultInstance()
             .newDocumentBuilder()
-            .parse(new InputSource(new StringReader(JUnitXml.of(List.of(results), List.of()))));
+            .parse(
+                new InputSource(
+                    new StringReader(JUnitXml.of(List.of(results), List.of(), Optional.empty()))));
     return document.getDocumentElement();
   }
 

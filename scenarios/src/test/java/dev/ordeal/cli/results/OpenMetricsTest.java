@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -67,7 +68,8 @@ class OpenMetricsTest {
             List.of(
                 OddResults.of("it", OddResults.HELD),
                 OddResults.of("it", other),
-                OddResults.notRun("no engine")));
+                OddResults.notRun("no engine")),
+            Optional.empty());
     String labels =
         "{scenario=\"it\",environment=\"it\",agent=\"patroni:20/1/3\",world=\"containers\"";
     assertThat(text)
@@ -90,7 +92,7 @@ class OpenMetricsTest {
 
   /** Also holds the rules on the order of lines. */
   private static List<Sample> samples(RunResult result) {
-    String text = OpenMetrics.of(List.of(result));
+    String text = OpenMetrics.of(List.of(result), Optional.empty());
     assertThat(text).endsWith("\n# EOF\n");
     List<Sample> samples = new ArrayList<>();
     Set<String> families = new HashSet<>();

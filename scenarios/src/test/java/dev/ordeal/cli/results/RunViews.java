@@ -4,6 +4,7 @@ import dev.ordeal.allure.AllureWriter;
 import dev.ordeal.assess.Assessment;
 import dev.ordeal.assess.AssessmentFiles;
 import dev.ordeal.assess.AssessmentText;
+import dev.ordeal.assess.failures.CommitMode;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.RecoveryObjective;
 import dev.ordeal.assess.failures.RunReading;
@@ -117,11 +118,11 @@ record RunViews(DrawnRun run) {
   }
 
   String junit() {
-    return JUnitXml.of(List.of(run.result()), List.of());
+    return JUnitXml.of(List.of(run.result()), List.of(), Optional.empty());
   }
 
   String metrics() {
-    return OpenMetrics.of(List.of(run.result()));
+    return OpenMetrics.of(List.of(run.result()), Optional.empty());
   }
 
   String page() throws IOException {
@@ -157,7 +158,11 @@ record RunViews(DrawnRun run) {
     var objective = new RecoveryObjective(Optional.empty(), Optional.empty());
     FailureResult result =
         new RunReading(run.evidence(), run.judgement(), objective)
-            .result(StandardFailure.POWER_LOSS, "run", Timings.of(run.scenario().plan()), false);
+            .result(
+                StandardFailure.POWER_LOSS,
+                "run",
+                Timings.of(run.scenario().plan()),
+                CommitMode.ASYNCHRONOUS);
     Path folder = Files.createDirectories(run.folder().resolve("assessment"));
     AssessmentFiles.write(
         new Assessment(
@@ -172,7 +177,10 @@ record RunViews(DrawnRun run) {
             List.of(),
             List.of(),
             List.of(),
-            List.of()),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
         List.of(),
         folder);
     var stored = new AssessmentText(Assessment.read(folder), List.of());

@@ -58,7 +58,8 @@ public final class Suggestion {
         .orElseGet(() -> "use one of " + String.join(", ", known));
   }
 
-  private static int distance(String left, String right) {
+  /** The number of edits between two words. */
+  public static int distance(String left, String right) {
     return new DamerauLevenshteinDistance().apply(left, right);
   }
 }

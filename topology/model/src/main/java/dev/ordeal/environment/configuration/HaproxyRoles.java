@@ -44,7 +44,7 @@ public final class HaproxyRoles {
   }
 
   /** The section for reads, if there is one. */
-  static Optional<Section> reads(List<Section> sections, Section writes) {
+  public static Optional<Section> reads(List<Section> sections, Section writes) {
     return best(
         candidates(sections).stream()
             .filter(section -> !section.equals(writes))

@@ -1,0 +1,53 @@
+package dev.ordeal.assess.rules;
+
+import dev.ordeal.assess.advice.Advice;
+import dev.ordeal.assess.advice.AdviceRule;
+import dev.ordeal.assess.advice.ClusterSettings;
+import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.Situation;
+import dev.ordeal.assess.input.UserFile;
+import dev.ordeal.environment.configuration.PatroniModes;
+import java.util.List;
+import java.util.Optional;
+
+/** A standby that delays its replay has to catch up before it can be promoted. */
+final class DelayedCandidate implements AdviceRule {
+  private static final List<String> PATHS =
+      List.of(
+          "postgresql.recovery_conf.recovery_min_apply_delay",
+          "postgresql.parameters.recovery_min_apply_delay");
+
+  @Override
+  public Optional<Diagnosis> diagnose(Situation situation) {
+    return situation.settings().nodes().stream()
+        .filter(node -> isDelayed(node) && !isExcluded(node, situation.settings()))
+        .findFirst()
+        .map(node ->
+            Diagnosis.of(
+                    new Advice(
+                        "%s has `recovery_min_apply_delay`, but can be promoted"
+                            .formatted(node.path()),
+                        "Give that node the tags `nofailover` and `nosync`, or remove the delay.",
+                        "One candidate fewer."))
+                .warning(
+                    "When the delayed standby is chosen, writes wait until it has replayed its"
+                        + " backlog",
+                    "the backlog of a copy is only as old as the run"));
+  }
+
+  private static boolean isDelayed(UserFile node) {
+    return PATHS.stream()
+        .flatMap(path -> node.patroni().flatMap(file -> file.setting(path)).stream())
+        .anyMatch(delay -> delay.matches("0*[1-9].*"));
+  }
+
+  private static boolean isExcluded(UserFile node, ClusterSettings settings) {
+    return settings.local(node, "tags.nofailover").filter(PatroniModes::isTrue).isPresent()
+        || settings.local(node, "tags.failover_priority").filter("0"::equals).isPresent();
+  }
+
+  @Override
+  public String source() {
+    return Sources.REPLICATION;
+  }
+}

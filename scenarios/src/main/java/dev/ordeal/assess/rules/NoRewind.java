@@ -1,0 +1,49 @@
+package dev.ordeal.assess.rules;
+
+import dev.ordeal.assess.advice.Advice;
+import dev.ordeal.assess.advice.AdviceRule;
+import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.Situation;
+import dev.ordeal.assess.failures.Harm;
+import dev.ordeal.assess.failures.StandardFailure;
+import dev.ordeal.assess.input.Setting;
+import dev.ordeal.promises.Capability;
+import java.util.Optional;
+
+/** A former primary has WAL that its successor lacks, and cannot follow it without a rewind. */
+final class NoRewind implements AdviceRule {
+  static final String KEY = "postgresql.use_pg_rewind";
+
+  /** Whether a diverged node is copied anew if it cannot be rewound. */
+  static boolean reinitializes(Situation situation) {
+    return situation.settings().isOn("postgresql.remove_data_directory_on_diverged_timelines");
+  }
+
+  /** The diagnosis of any reason for which the old primary is not rewound. */
+  static Diagnosis notRewound(Advice advice) {
+    return Diagnosis.of(advice)
+        .predicting(Harm.NOT_RECOVERED, StandardFailure.LAGGING_REPLICATION)
+        .explaining(
+            finding -> finding.harm() == Harm.NOT_RECOVERED && finding.failure().waitsForLease());
+  }
+
+  @Override
+  public Optional<Diagnosis> diagnose(Situation situation) {
+    return notRewound(
+            new Advice(
+                situation.presumably("the old primary cannot rejoin without `use_pg_rewind`"),
+                "Set `postgresql.use_pg_rewind: true`.",
+                "A rewind discards the commits that only the old primary has.",
+                Setting.dynamic(KEY, true)))
+        .predictingOnlyIf(situation.settings().areKnown() && !reinitializes(situation))
+        .when(
+            situation.isConfigurable()
+                && situation.has(Capability.REPLICA)
+                && !situation.settings().isOn(KEY));
+  }
+
+  @Override
+  public String source() {
+    return Sources.REPLICATION_MODES;
+  }
+}

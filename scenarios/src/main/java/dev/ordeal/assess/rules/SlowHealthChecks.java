@@ -1,0 +1,60 @@
+package dev.ordeal.assess.rules;
+
+import dev.ordeal.assess.advice.Advice;
+import dev.ordeal.assess.advice.AdviceRule;
+import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.Situation;
+import dev.ordeal.assess.failures.Harm;
+import dev.ordeal.assess.failures.StandardFailure;
+import dev.ordeal.assess.failures.Timings;
+import dev.ordeal.assess.input.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** HAProxy takes long to use a new primary, or to give up the old one. */
+final class SlowHealthChecks implements AdviceRule {
+  private static final double SLOW_RISE = 2;
+
+  @Override
+  public Optional<Diagnosis> diagnose(Situation situation) {
+    Timings timings = situation.timings();
+    boolean fallsLate = situation.objective().isExceededBy(timings.fall());
+    if (!fallsLate && timings.rise() <= SLOW_RISE) {
+      return Optional.empty();
+    }
+    List<Setting> settings =
+        new ArrayList<>(List.of(Setting.server("rise", 1), Setting.server("downinter", "1s")));
+    if (fallsLate) {
+      settings.addAll(
+          List.of(
+              Setting.server("inter", "2s"),
+              Setting.server("fastinter", "1s"),
+              Setting.server("fall", 3)));
+    }
+    Predicate<StandardFailure> isRouted =
+        failure -> failure != StandardFailure.REPLICA_LOSS && failure != StandardFailure.PROXY_LOSS;
+    return Optional.of(
+        Diagnosis.of(
+                new Advice(
+                    fallsLate
+                        ? "HAProxy takes up to %s to give up the old primary"
+                            .formatted(Timings.text(timings.fall()))
+                        : "HAProxy takes up to %s to use a new primary"
+                            .formatted(Timings.text(timings.rise())),
+                    settings.stream()
+                        .map(each -> each.name() + " " + each.value())
+                        .collect(Collectors.joining(" ", "Set `", "` on the servers for writes.")),
+                    "Each replica is checked once per second.",
+                    settings))
+            .predicting(Harm.AT_RISK, situation.slowFailures().stream().filter(isRouted).toList())
+            .explaining(finding -> finding.isSlow() && isRouted.test(finding.failure())));
+  }
+
+  @Override
+  public String source() {
+    return Sources.haproxy("5.2-inter");
+  }
+}

@@ -1,0 +1,39 @@
+package dev.ordeal.assess.rules;
+
+import dev.ordeal.assess.advice.Advice;
+import dev.ordeal.assess.advice.AdviceRule;
+import dev.ordeal.assess.advice.ClusterSettings;
+import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.Situation;
+import java.util.Optional;
+
+/** A permanent slot whose consumer is gone keeps WAL for ever, on every node. */
+final class UnboundedSlots implements AdviceRule {
+  @Override
+  public Optional<Diagnosis> diagnose(Situation situation) {
+    ClusterSettings settings = situation.settings();
+    boolean hasSlots =
+        situation.subject().files().stream()
+            .anyMatch(file ->
+                file.patroni()
+                    .filter(each -> !file.json(each.pathOf("slots")).isEmpty())
+                    .isPresent());
+    return Diagnosis.of(
+            new Advice(
+                "no `max_slot_wal_keep_size` limits the WAL that it keeps",
+                "Set `max_slot_wal_keep_size` to what the disk can spare.",
+                "A consumer that falls further behind loses its slot."))
+        .warning(
+            "When the consumer of a permanent slot stops, the disks of all nodes fill up",
+            "the clients of a copy do not write that much")
+        .when(
+            hasSlots
+                && settings.megabytes("max_slot_wal_keep_size").filter(mb -> mb >= 0).isEmpty()
+                && situation.facts().postgresqlVersion().filter(major -> major < 13).isEmpty());
+  }
+
+  @Override
+  public String source() {
+    return Sources.REPLICATION;
+  }
+}

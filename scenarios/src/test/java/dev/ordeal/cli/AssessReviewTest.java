@@ -1,0 +1,236 @@
+package dev.ordeal.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.assess.Assessment;
+import dev.ordeal.assess.PlantedWeakness;
+import dev.ordeal.assess.advice.AdviceRule;
+import dev.ordeal.assess.advice.Weakness;
+import dev.ordeal.assess.input.Setting;
+import dev.ordeal.assess.rules.Rules;
+import dev.ordeal.environment.configuration.PatroniTimes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** {@code assess --plan}, which starts nothing. */
+class AssessReviewTest {
+  @TempDir private Path folder;
+
+  @Test
+  void every_rule_has_a_planted_weakness_and_a_source() {
+    assertThat(Rules.all())
+        .allSatisfy(rule ->
+            assertThat(rule.source())
+                .matches("https://(patroni.readthedocs.io|www.postgresql.org|docs.haproxy.org)/.+"))
+        .extracting(AdviceRule::name)
+        .containsExactlyElementsOf(
+            Stream.of(PlantedWeakness.values()).map(PlantedWeakness::rule).toList());
+  }
+
+  @Test
+  void a_sound_configuration_has_no_weakness_and_is_marked_as_not_tested() throws IOException {
+    var called = review(PlantedWeakness.writeSound(folder), "--rto=35s", "--rpo=0");
+
+    assertThat(result(called).weaknesses()).isEmpty();
+    assertThat(called.exitCode()).isZero();
+    assertThat(called.error())
+        .endsWith("Objective (RTO 35 s, RPO 0 s) met by the settings; not yet tested.\n");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_planted_weakness_is_named_and_its_patch_trips_no_rule(PlantedWeakness planted)
+      throws Exception {
+    List<String> files = planted.writeInto(folder);
+    String[] options = planted.options().toArray(String[]::new);
+    var called = review(files, options);
+    Assessment before = result(called);
+
+    assertThat(before.weaknesses())
+        .as(called.error())
+        .filteredOn(each -> each.rule().equals(planted.rule()))
+        .singleElement()
+        .satisfies(found ->
+            assertThat(found.proof())
+                .startsWith(planted.isProvable() ? "Not yet tested" : "Cannot be tested: "));
+    String apply = before.change().map(Assessment.Change::apply).orElse("");
+    if (!apply.isEmpty()) {
+      assertThat(new ProcessBuilder("sh", "-c", apply).start().waitFor()).isZero();
+      var again = review(files, options);
+      List<String> byHand =
+          before.weaknesses().stream()
+              .filter(each ->
+                  each.settings().isEmpty()
+                      || each.settings().stream()
+                          .anyMatch(setting -> setting.place() == Setting.Place.TOPOLOGY))
+              .map(Weakness::rule)
+              .toList();
+      assertThat(result(again).weaknesses())
+          .as(again.error())
+          .extracting(Weakness::rule)
+          .isSubsetOf(byHand);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "--patroni-version=3.3.2, true", "--patroni-version=4.0.5, quorum"})
+  void quorum_mode_is_advised_only_for_patroni_4_and_an_rpo_of_0_needs_strict_mode(
+      String version, String mode) throws IOException {
+    List<String> files = PlantedWeakness.ASYNCHRONOUS_REPLICATION.writeInto(folder);
+
+    assertThat(result(review(files, "--rpo=0", version)).change().orElseThrow().command())
+        .isEqualTo(
+            "patronictl edit-config --set synchronous_mode="
+                + mode
+                + " --set synchronous_mode_strict=true");
+  }
+
+  @Test
+  void patroni_3_reads_quorum_mode_as_asynchronous() throws IOException {
+    var called = review(PlantedWeakness.writeSound(folder), "--rpo=0", "--patroni-version=3.3.2");
+
+    assertThat(called.exitCode()).isOne();
+    assertThat(called.error())
+        .contains("reads `synchronous_mode: quorum` as off", "synchronous_mode=true");
+  }
+
+  @Test
+  void an_rpo_is_missed_whichever_failures_are_selected() throws IOException {
+    List<String> files = PlantedWeakness.ASYNCHRONOUS_REPLICATION.writeInto(folder);
+
+    assertThat(review(files, "--only=switchover", "--rpo=0").exitCode()).isOne();
+    assertThat(review(files, "--rto=35s").exitCode()).as("without an RPO").isZero();
+  }
+
+  @Test
+  void advised_times_are_valid_and_leave_the_watchdog_its_slack() throws IOException {
+    var random = new Random(1);
+    for (int i = 0; i < 40; i++) {
+      int ttl = random.nextInt(30, 120);
+      String times =
+          "ttl: %d\n    loop_wait: %d\n    retry_timeout: %d"
+              .formatted(ttl, random.nextInt(1, 11), random.nextInt(3, 11));
+      int rto = random.nextInt(10, ttl);
+      List<String> files =
+          PlantedWeakness.writeSound(
+              folder,
+              "ttl: 20\n    loop_wait: 2 # seconds\n    retry_timeout: 5",
+              times,
+              "mode: required",
+              "mode: required, safety_margin: -1");
+      Assessment found = result(review(files, "--only=power-loss", "--rto=" + rto + "s"));
+      Map<String, Long> advised = new TreeMap<>();
+      found
+          .weaknesses()
+          .getFirst()
+          .settings()
+          .forEach(each -> advised.put(each.name(), Long.valueOf(each.value())));
+      var chosen =
+          new PatroniTimes(
+              advised.get("ttl"), advised.get("loop_wait"), advised.get("retry_timeout"));
+
+      assertThat(PatroniTimes.adjusted(chosen.ttl(), chosen.loopWait(), chosen.retryTimeout()))
+          .as(times)
+          .isEqualTo(chosen);
+      assertThat(chosen.ttl() / 2 - chosen.loopWait()).as(times).isGreaterThanOrEqualTo(5);
+      assertThat(found.review().orElseThrow().advised().getFirst().worstCase().orElseThrow())
+          .as(times)
+          .isLessThanOrEqualTo(Math.max(rto, 25));
+    }
+  }
+
+  @Test
+  void the_cause_that_costs_the_most_time_comes_first() throws IOException {
+    List<String> files =
+        PlantedWeakness.writeSound(
+            folder, "ttl: 20", "ttl: 40", "inter 1s fall 3 rise 1", "inter 3s fall 3 rise 2");
+
+    assertThat(result(review(files, "--rto=30s")).weaknesses())
+        .extracting(Weakness::rule)
+        .startsWith("long-lease", "slow-health-checks");
+  }
+
+  @Test
+  void the_worst_case_is_that_of_the_slowest_server() throws IOException {
+    List<String> files =
+        PlantedWeakness.writeSound(folder, ".13:5432 check", ".13:5432 inter 10s rise 3 check");
+
+    assertThat(result(review(files, "--only=power-loss")).forecasts().getFirst().worstCase())
+        .hasValue(60.0);
+  }
+
+  @Test
+  void a_longer_worst_case_or_a_new_weakness_is_a_regression() throws IOException {
+    List<String> files = PlantedWeakness.LONG_LEASE.writeInto(folder);
+    String baseline =
+        "--baseline="
+            + Files.writeString(folder.resolve("before.json"), review(files, "--rto=35s").output());
+    assertThat(review(files, "--rto=35s", baseline).exitCode()).isZero();
+
+    PlantedWeakness.writeSound(folder, "ttl: 20", "ttl: 45", "    failsafe_mode: true\n", "");
+    var worse = review(files, "--rto=35s", baseline);
+
+    assertThat(worse.exitCode()).isOne();
+    assertThat(worse.error())
+        .contains(
+            "Regression in power-loss: the worst case is 52 s instead of 47 s",
+            "Regression in the settings: When the store");
+  }
+
+  @Test
+  void all_formats_have_the_verdict_and_keep_the_text_of_the_files_as_text() throws IOException {
+    List<String> files =
+        PlantedWeakness.writeSound(folder, "scope: shop", "scope: <b>*shop", "ttl: 20", "ttl: 40");
+    var called =
+        review(
+            files,
+            "--rto=35s",
+            "--junit-xml=" + folder + "/junit.xml",
+            "--metrics=" + folder + "/metrics",
+            "--markdown=" + folder + "/result.md");
+
+    assertThat(called.exitCode()).isOne();
+    assertThat(folder.resolve("junit.xml"))
+        .content()
+        .contains("name=\"long-lease\"", "<failure", "&lt;b&gt;*shop");
+    assertThat(folder.resolve("metrics"))
+        .content()
+        .contains("failure=\"power-loss\"} 47", "kind=\"weakness\"} 1");
+    assertThat(folder.resolve("result.md"))
+        .content()
+        .startsWith("## Objective (RTO 35 s) missed by the settings; not yet tested")
+        .contains("\\<b>\\*shop");
+    try (var pages = Files.find(folder, 3, (path, _) -> path.endsWith("index.html"))) {
+      assertThat(pages.findFirst().orElseThrow())
+          .content()
+          .contains("&lt;b&gt;*shop")
+          .doesNotContain("<b>*", "made-up");
+    }
+  }
+
+  private Called review(List<String> files, String... options) {
+    return Called.with(
+        Stream.of(
+                List.of("assess", "--plan", "--json", "--runs=" + folder.resolve("runs")),
+                files,
+                List.of(options))
+            .flatMap(List::stream)
+            .filter(word -> !word.isEmpty())
+            .toArray(String[]::new));
+  }
+
+  private static Assessment result(Called called) {
+    return AssessCommandTest.result(called);
+  }
+}
