@@ -45,13 +45,15 @@ public enum PlantedWeakness {
   NO_SPARE_STANDBY("--only=replica-loss", "    server db3 198.18.0.13:5432 check port 8008\n", ""),
   ONE_SYNCHRONOUS_STANDBY("--only=replica-loss --rto=15s", "quorum", "true"),
   LOW_LAG_LIMIT(
-      "--only=lagging-replication --rpo=none",
+      "--only=lagging-replication --rpo=5s",
       "    synchronous_mode: quorum\n    synchronous_mode_strict: true\n",
       "    maximum_lag_on_failover: 1024\n"),
   HIGH_LAG_LIMIT(
       "--rpo=none",
       "    synchronous_mode: quorum\n    synchronous_mode_strict: true\n",
       "    maximum_lag_on_failover: 10737418240\n"),
+  LOW_SYNC_LAG_LIMIT(
+      "", "synchronous_mode: quorum", "synchronous_mode: true\n    maximum_lag_on_syncnode: 10"),
   NO_FAILSAFE_MODE("--only=store-outage", "    failsafe_mode: true\n", ""),
   BLOCKED_FAILSAFE("", "restapi:\n", "restapi:\n  allowlist: [127.0.0.1]\n"),
   SINGLE_STORE_MEMBER("--only=host-loss --rto=45s", ",198.18.0.23:2379", ""),
@@ -88,6 +90,7 @@ public enum PlantedWeakness {
   LONG_LOOP_WAIT("--only=server-crash --rto=20s", "loop_wait: 2", "loop_wait: 10"),
   ADJUSTED_TIMES("", "retry_timeout: 5", "retry_timeout: 15"),
   LONG_START_TIMEOUT("", "primary_start_timeout: 20", "primary_start_timeout: 600"),
+  LONG_STOP_TIMEOUT("", "primary_stop_timeout: 20", "primary_stop_timeout: 600"),
   NO_WATCHDOG(
       "--only=frozen-agent --rpo=none",
       "mode: required",
@@ -95,6 +98,7 @@ public enum PlantedWeakness {
       "    synchronous_mode: quorum\n    synchronous_mode_strict: true\n",
       ""),
   WATCHDOG_MARGIN("", "mode: required", "mode: required, safety_margin: 18"),
+  WRONG_WATCHDOG_DEVICE("", "mode: required", "mode: required, device: /dev/null"),
   UNWATCHED_DISK_SPACE("--only=full-disk");
 
   /** Marks a replacement in the file of the second node, which exists only then. */
@@ -104,14 +108,14 @@ public enum PlantedWeakness {
   private static final List<String> SOUND =
       List.of(
           "    synchronous_mode: quorum\n",
-          "    primary_start_timeout: 20\n    synchronous_mode: quorum\n    synchronous_mode_strict: true\n",
+          "    primary_start_timeout: 20\n    primary_stop_timeout: 20\n    synchronous_mode: quorum\n    synchronous_mode_strict: true\n",
           "\npostgresql:\n",
           """
 
           watchdog: { mode: required }
           postgresql:
             listen: 0.0.0.0:5432
-            pg_hba: [host replication replicator 198.18.0.0/15 scram-sha-256]
+            pg_hba: [host replication replicator 198.18.0.0/15 scram-sha-256, host all all all md5]
           """,
           "  authentication:\n",
           "  authentication:\n    replication: { username: replicator, password: made-up }\n");

@@ -115,7 +115,7 @@ public record Subject(
         .dumpToString(JsonMapper.shared().convertValue(keys, Map.class));
   }
 
-  /** Patroni's {@code scope}, or else the name of the environment. */
+  /** Patroni's {@code scope}, or else the name of the files' folder or of the environment. */
   public String name() {
     return files.stream()
         .filter(file -> file.kind() == Kind.PATRONI)
@@ -123,7 +123,16 @@ public record Subject(
         .filter(scope -> !scope.isBlank())
         .findFirst()
         .orElseGet(() ->
-            isDerived() ? String.valueOf(files.getFirst().path().getFileName()) : plan.name());
+            isDerived()
+                ? String.valueOf(
+                    files
+                        .getFirst()
+                        .path()
+                        .toAbsolutePath()
+                        .normalize()
+                        .resolveSibling("")
+                        .getFileName())
+                : plan.name());
   }
 
   /** Whether its environment was derived from the files of Patroni and HAProxy. */

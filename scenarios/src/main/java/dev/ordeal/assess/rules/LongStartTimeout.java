@@ -16,21 +16,29 @@ import java.util.Optional;
 final class LongStartTimeout implements AdviceRule {
   private static final long USUAL = 300;
 
+  /**
+   * The name under which the timeout of {@code start} or {@code stop} is in effect, or would be.
+   */
+  static String key(Situation situation, String action) {
+    String current = "primary_%s_timeout".formatted(action);
+    String old = "master_%s_timeout".formatted(action);
+    ClusterSettings settings = situation.settings();
+    return situation.isOlderThan(3)
+            || (settings.dynamic(current).isEmpty() && settings.dynamic(old).isPresent())
+        ? old
+        : current;
+  }
+
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
-    Optional<Long> current = settings.number("primary_start_timeout");
-    Optional<Long> old = settings.number("master_start_timeout");
-    long timeout = current.or(() -> old).orElse(USUAL);
-    String key =
-        situation.isOlderThan(3) || (current.isEmpty() && old.isPresent())
-            ? "master_start_timeout"
-            : "primary_start_timeout";
+    String key = key(situation, "start");
+    long timeout = settings.number(key).orElse(USUAL);
     double rest = situation.worstCase(StandardFailure.SERVER_CRASH).orElse(0.0);
     long advised = (long) (situation.objective().rto().orElse(0.0) - rest);
     return Diagnosis.of(
             new Advice(
-                "Patroni waits for the `primary_start_timeout` of %d s".formatted(timeout),
+                "Patroni waits for the `%s` of %d s".formatted(key, timeout),
                 "Set `%s: %d`.".formatted(key, advised),
                 "A crash whose recovery takes longer causes a failover"
                     + (situation.commitMode().isSynchronous() ? "." : ", which can lose writes."),

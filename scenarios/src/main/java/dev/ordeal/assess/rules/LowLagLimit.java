@@ -15,7 +15,7 @@ final class LowLagLimit implements AdviceRule {
   static final long USUAL = 1 << 20;
 
   /** A few seconds of even a light load write this much WAL. */
-  private static final long LOW = 64 << 10;
+  static final long LOW = 64 << 10;
 
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
@@ -28,13 +28,18 @@ final class LowLagLimit implements AdviceRule {
                     "Set `%s: %d`.".formatted(KEY, USUAL),
                     situation.commitMode().isSynchronous()
                         ? ""
-                        : "A failover can lose up to 1 MB of WAL more.",
+                        : "A failover can lose up to 1 MB of WAL.",
                     Setting.dynamic(KEY, USUAL)))
             .explaining(
                 finding -> finding.harm() == Harm.NO_WRITES && finding.failure().waitsForLease());
-    return diagnosis
-        .predicting(Harm.NO_WRITES, StandardFailure.LAGGING_REPLICATION)
-        .predictingOnlyIf(limit < LOW)
+    // A synchronous standby lags only by what has not been committed.
+    return (situation.commitMode().isSynchronous() && limit < LOW
+            ? diagnosis.warning(
+                "When the primary fails under load, even the synchronous standby may not be promoted",
+                "the clients of a copy do not write that much")
+            : diagnosis
+                .predicting(Harm.NO_WRITES, StandardFailure.LAGGING_REPLICATION)
+                .predictingOnlyIf(limit < LOW))
         .when(situation.isConfigurable() && limit < USUAL);
   }
 

@@ -1,53 +1,83 @@
 package dev.ordeal.assess.rules;
 
+import com.google.common.net.HostAndPort;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.assess.advice.Diagnosis;
 import dev.ordeal.assess.advice.Situation;
+import dev.ordeal.assess.input.UserFile;
+import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.promises.Capability;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
-/** A node's {@code pg_hba} has no line for replication over the network; {@code all} is not one. */
+/** A node's {@code pg_hba} does not let another node replicate from it, or rewind. */
 final class NoReplicationAccess implements AdviceRule {
-  private static final Pattern FOR_REPLICATION =
-      Pattern.compile(
-          "\\s*(include.*|host\\w*\\s+\\S*(replication|@)\\S*\\s+\\S+\\s+(?<from>\\S+).*)");
+  private static final String LOGINS = "postgresql.authentication.";
 
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
+    // A running cluster has its own dynamic `pg_hba`.
+    boolean areLinesKnown =
+        UserFile.ofKind(situation.subject().files(), UserFile.Kind.DYNAMIC).isEmpty();
     return settings.nodes().stream()
+        .filter(node -> areLinesKnown || node.at("postgresql.pg_hba").isPresent())
         .filter(_ -> UnreachableNode.hasSeveralHosts(settings) && situation.has(Capability.REPLICA))
-        .flatMap(node ->
-            // The first of these replaces the whole file, and the last is appended to it.
-            Stream.of("postgresql.pg_hba", "bootstrap.dcs.postgresql.pg_hba", "bootstrap.pg_hba")
-                .filter(path -> !node.json(path).isEmpty())
-                .limit(1)
-                .filter(
-                    path -> node.json(path).valueStream().noneMatch(NoReplicationAccess::admits))
-                .map(node::position))
+        .flatMap(
+            node -> HbaLines.of(node).flatMap(lines -> refusal(node, lines, settings)).stream())
         .findFirst()
-        .map(place ->
-            Diagnosis.of(
-                    new Advice(
-                        "`pg_hba` admits no replication from other hosts (%s)".formatted(place),
-                        "Add a `host replication` line for the network of the nodes.",
-                        ""))
+        .map(advice ->
+            Diagnosis.of(advice)
                 .risking(
-                    "When that node is the primary, no standby can follow it",
+                    "After a failover, a node cannot follow the new primary",
                     true,
                     ConflictingNodes.OWN_ADDRESSES));
   }
 
-  private static boolean admits(JsonNode line) {
-    var parts = FOR_REPLICATION.matcher(line.asString(""));
-    return parts.matches()
-        && !UnreachableNode.LOOPBACK.test(Objects.requireNonNullElse(parts.group("from"), ""));
+  private static Optional<Advice> refusal(UserFile node, HbaLines lines, ClusterSettings settings) {
+    Optional<String> replicator = user(node, settings, "replication");
+    Optional<String> rewinder =
+        user(node, settings, "rewind").or(() -> user(node, settings, "superuser"));
+    List<String> peers =
+        settings.nodes().stream()
+            .flatMap(other -> host(other, settings).stream())
+            .filter(host -> !host(node, settings).equals(Optional.of(host)))
+            .toList();
+    for (String peer : peers.isEmpty() ? List.of("other hosts") : peers) {
+      if (!lines.admit(HbaLines.REPLICATION, replicator, peer)) {
+        return advice(lines, "replication", peer, "replication " + replicator.orElse("USER"));
+      }
+      String database = settings.local(node, "postgresql.database").orElse("postgres");
+      if (settings.isOn(NoRewind.KEY)
+          && rewinder.isPresent()
+          && !lines.admit(database, rewinder, peer)) {
+        return advice(lines, "`pg_rewind`", peer, database + " " + rewinder.get());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Advice> advice(HbaLines lines, String what, String peer, String words) {
+    return Optional.of(
+        new Advice(
+            "`pg_hba` (%s) admits no %s from %s".formatted(lines.place(), what, peer),
+            "Add a line `host %s` for the addresses of all nodes.".formatted(words),
+            ""));
+  }
+
+  private static Optional<String> user(UserFile node, ClusterSettings settings, String login) {
+    return settings
+        .local(node, LOGINS + login + ".username")
+        .filter(name -> name.matches("[\\w-]+"));
+  }
+
+  private static Optional<String> host(UserFile node, ClusterSettings settings) {
+    return settings
+        .local(node, "postgresql.connect_address")
+        .flatMap(WrittenAddress::parse)
+        .map(HostAndPort::getHost);
   }
 
   @Override

@@ -28,6 +28,7 @@ public final class Rules {
         new OneSynchronousStandby(),
         new LowLagLimit(),
         new HighLagLimit(),
+        new LowSyncLagLimit(),
         new NoFailsafeMode(),
         new BlockedFailsafe(),
         new SingleStoreMember(),
@@ -51,8 +52,10 @@ public final class Rules {
         new LongLoopWait(),
         new AdjustedTimes(),
         new LongStartTimeout(),
+        new LongStopTimeout(),
         new NoWatchdog(),
         new WatchdogMargin(),
+        new WrongWatchdogDevice(),
         new UnwatchedDiskSpace());
   }
 }

@@ -18,6 +18,9 @@ final class ShortSessionTimeout implements AdviceRule {
   /** Pools usually keep an idle session for longer. */
   private static final Duration SHORT = Duration.ofMinutes(5);
 
+  /** Such a value usually lacks its unit, and so means milliseconds. */
+  private static final Duration UNUSABLE = Duration.ofSeconds(2);
+
   private static final String ADVISED = "30m";
 
   @Override
@@ -38,7 +41,11 @@ final class ShortSessionTimeout implements AdviceRule {
                             .collect(Collectors.joining(" and ", "Set ", ".")),
                         "A session whose client has vanished stays open for that long.",
                         names.stream().map(name -> Setting.timeout(name, ADVISED)).toList()))
-                .predicting(Harm.DROPPED_SESSIONS, StandardFailure.IDLE_SESSIONS));
+                .predicting(Harm.DROPPED_SESSIONS, StandardFailure.IDLE_SESSIONS)
+                .risking(
+                    "Ordinary queries fail",
+                    timeout.compareTo(UNUSABLE) < 0,
+                    "the queries of a copy are short"));
   }
 
   @Override
