@@ -80,7 +80,7 @@ public enum PlantedWeakness {
       "listen primary",
       "listen replicas\n    bind *:5001\n    option httpchk GET /primary\n"
           + "    server db1 198.18.0.11:5432 check port 8008\nlisten primary"),
-  LOW_CONNECTION_LIMIT("--only=power-loss", "defaults\n", "global\n    maxconn 10\ndefaults\n"),
+  LOW_CONNECTION_LIMIT("--only=power-loss", "defaults\n", "global\n    maxconn 20\ndefaults\n"),
   HIGH_CONNECTION_LIMIT("", "default-server ", "default-server maxconn 500 "),
   SHORT_SESSION_TIMEOUT("--only=idle-sessions", "timeout client 30m", "timeout client 5s"),
   SESSIONS_LEFT_OPEN("--only=isolated-primary", " on-marked-down shutdown-sessions", ""),

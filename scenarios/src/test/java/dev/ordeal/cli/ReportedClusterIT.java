@@ -2,6 +2,7 @@ package dev.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.assess.input.ClusterFacts;
 import dev.ordeal.assess.input.ReportedCluster;
 import dev.ordeal.assess.input.Subject;
@@ -65,7 +66,7 @@ class ReportedClusterIT {
       assertThat(DynamicConfiguration.of(subject.plan(), Map.of()))
           .containsAllEntriesOf(
               Map.of("ttl", 23L, "loop_wait", 2L, "retry_timeout", 4L, "synchronous_mode", true));
-      assertThat(subject.isOn("postgresql.parameters.wal_log_hints")).isTrue();
+      assertThat(new ClusterSettings(subject).isOn("postgresql.parameters.wal_log_hints")).isTrue();
       assertThat(subject.environment()).content().containsPattern("node3:\\s+nofailover: true");
       assertThat(environment.versions().values())
           .anyMatch(version -> version.contains(subject.facts().patroniVersion().orElseThrow()))

@@ -8,6 +8,9 @@ import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Setting;
+import dev.ordeal.environment.configuration.HaproxyFile.Section;
+import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.evidence.ProxyChecks;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,8 +23,8 @@ final class LowConnectionLimit implements AdviceRule {
   /** A few of the sessions end when the old primary returns. */
   private static final double FULL = 0.8;
 
-  /** Even a small pool of clients, with its retries, needs this many sessions. */
-  private static final int LEAST = 30;
+  /** The sessions a second that the clients of an assessment open while the primary is silent. */
+  private static final double ATTEMPTS_PER_SECOND = 9;
 
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
@@ -33,14 +36,33 @@ final class LowConnectionLimit implements AdviceRule {
         .map(limit ->
             Diagnosis.of(
                     new Advice(
-                        "the clients' attempts on the old primary use up HAProxy's `maxconn` of "
-                            + limit,
+                        "clients that retry on the silent primary use up HAProxy's `maxconn` of %d, and HAProxy 3.0.11 keeps their sessions"
+                            .formatted(limit),
                         "Raise `maxconn` to %s.".formatted(advised),
                         "HAProxy may need more memory and file descriptors.",
                         Setting.CONNECTION_LIMIT))
                 .predicting(Harm.NO_WRITES, StandardFailure.POWER_LOSS)
-                .predictingOnlyIf(limit < LEAST)
+                .predictingOnlyIf(limit <= ATTEMPTS_PER_SECOND * secondsOfConnecting(situation))
                 .explaining(finding -> wasFull(finding, limit, situation)));
+  }
+
+  /** The time whose attempts are still connecting when the primary is marked down and they leak. */
+  private static double secondsOfConnecting(Situation situation) {
+    Optional<ProxyChecks> checks =
+        situation.timings().checks().filter(ProxyChecks::shutdownSessions);
+    Optional<Section> writes =
+        situation.settings().writes().filter(each -> !each.hasOption("abortonclose"));
+    if (checks.isEmpty() || writes.isEmpty() || situation.proxy().isEmpty()) {
+      return 0;
+    }
+    ProxyPlan.Connections connections = situation.proxy().get().connections();
+    double connect = connections.connectTimeout().toMillis() / 1e3;
+    double inter = checks.get().inter();
+    double check = writes.get().timeout("check").isPresent() ? Math.min(connect, inter) : inter;
+    int fall = checks.get().fall();
+    return Math.min(
+        (connections.retries() + 1) * connect,
+        fall * check + (fall - 1) * checks.get().fastinter());
   }
 
   private static boolean wasFull(Finding finding, int limit, Situation situation) {
