@@ -1,7 +1,6 @@
 package dev.ordeal.assess;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.Forecast;
@@ -128,14 +127,6 @@ public record Assessment(
 
   public List<Forecast> forecasts() {
     return review.map(Forecasts::asIs).orElse(List.of());
-  }
-
-  /** Whether a harm of {@code weakness} follows from the settings. */
-  boolean predicts(Weakness weakness) {
-    return forecasts().stream()
-        .anyMatch(each ->
-            each.harms().stream()
-                .anyMatch(harm -> weakness.findings().contains(new Finding(each.failure(), harm))));
   }
 
   Optional<FailureResult> result(StandardFailure failure) {

@@ -379,8 +379,7 @@ public final class Assessor {
                 request.simulated() ? ", simulated" : "");
     Stream<String> unapplied =
         subject.unapplied().stream()
-            .map(each ->
-                "`%s` is not in the copy, because %s".formatted(each.setting(), each.reason()));
+            .map(each -> "cannot test `%s`: %s".formatted(each.setting(), each.reason()));
     return new Assessment(
         Assessment.SCHEMA,
         OrdealVersion.text(),

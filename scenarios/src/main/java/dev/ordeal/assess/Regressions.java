@@ -1,5 +1,6 @@
 package dev.ordeal.assess;
 
+import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.Forecast;
@@ -59,7 +60,7 @@ public record Regressions(List<String> found, List<String> unknown) {
           && baseline.weaknesses().stream()
               .noneMatch(
                   each -> each.rule().equals(weakness.rule()) && each.misses(now.objective()))
-          && (weakness.risk().isPresent() || now.predicts(weakness))) {
+          && (weakness.risk().isPresent() || isPredictedInBoth(weakness, baseline, now))) {
         found.add("the settings: " + weakness.sentence());
       }
     }
@@ -72,6 +73,18 @@ public record Regressions(List<String> found, List<String> unknown) {
                     forecast.failure(), each.worstCase(), forecast.worstCase(), now.objective()));
       }
     }
+  }
+
+  /** A targeted failure has a forecast only if a harm is predicted. */
+  private static boolean isPredictedInBoth(Weakness weakness, Assessment baseline, Assessment now) {
+    return now.forecasts().stream()
+        .filter(each ->
+            each.failure().isTargeted()
+                || baseline.forecasts().stream()
+                    .anyMatch(earlier -> earlier.failure() == each.failure()))
+        .anyMatch(each ->
+            each.harms().stream()
+                .anyMatch(harm -> weakness.findings().contains(new Finding(each.failure(), harm))));
   }
 
   private void compareWorstCases(

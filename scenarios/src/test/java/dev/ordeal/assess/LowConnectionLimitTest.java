@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LowConnectionLimitTest {
   @ParameterizedTest
-  @CsvSource({"97, true", "12, false", ", false"})
+  @CsvSource({"197, true", "12, false", ", false"})
   void it_needs_a_proxy_that_was_seen_to_stay_full(
       @Nullable Long left, boolean explains, @TempDir Path folder) throws IOException {
     PlantedWeakness.write(
-        folder, "defaults\n", "global\n maxconn 100\nfrontend metrics\n maxconn 10\ndefaults\n");
+        folder, "defaults\n", "global\n maxconn 200\nfrontend metrics\n maxconn 10\ndefaults\n");
     var problems = new Problems();
     List<UserFile> files =
         Stream.of("patroni.yml", "haproxy.cfg")

@@ -7,7 +7,6 @@ import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniKeys;
 import dev.ordeal.environment.configuration.PatroniStore;
-import dev.ordeal.environment.configuration.PatroniTimes;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.Versions;
 import dev.ordeal.world.AtomicFile;
@@ -60,13 +59,6 @@ final class DerivedEnvironment {
     store();
     versions();
     tags(files);
-    if (dynamic.patroni().flatMap(PatroniFile::times).isEmpty()) {
-      keys.withObjectProperty("agent")
-          .put("ttl", PatroniTimes.USUAL.ttl() + "s")
-          .put("loop-wait", PatroniTimes.USUAL.loopWait() + "s")
-          .put("retry-timeout", PatroniTimes.USUAL.retryTimeout() + "s");
-      assumptions.add("Patroni's default times, since it rejects those of " + dynamic.path());
-    }
   }
 
   private void tags(List<UserFile> files) {

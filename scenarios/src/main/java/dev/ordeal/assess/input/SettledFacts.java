@@ -6,7 +6,6 @@ import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniStore;
 import dev.ordeal.environment.configuration.RouteMistakes;
 import dev.ordeal.environment.plan.AgentPlan;
-import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Versions;
 import dev.ordeal.promises.Capability;
@@ -14,7 +13,6 @@ import dev.ordeal.yaml.Problems;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import tools.jackson.databind.JsonNode;
 
 /** Combines the facts that the options state with those that the user's files settle. */
 final class SettledFacts {
@@ -45,7 +43,7 @@ final class SettledFacts {
       Problems problems) {
     checkWatchdog(files, stated, problems);
     boolean isBuilt = plan.offers(Capability.MANAGED_SETTINGS);
-    boolean hasMembers = isBuilt || (plan.kind() instanceof ComposePlan copy && !copy.draft());
+    boolean hasMembers = plan.kind().listsAllMembers();
     boolean runsPatroni = plan.agent().kinds().contains(AgentPlan.Kind.PATRONI);
     if (stated.patroniVersion().isPresent() && !runsPatroni) {
       problems.add(
@@ -71,16 +69,11 @@ final class SettledFacts {
     check.of("--watchdog", "agent.configuration-file", ClusterFacts::watchdog);
     check.of("--data-checksums", "data-checksums", ClusterFacts::dataChecksums);
     check.of("--pooler", "pooler", ClusterFacts::pooler);
-    return stated.or(settled).or(ClusterFacts.ofWatchdog(watchdog(files).or(() -> devices(plan))));
-  }
-
-  /** Yes if a Compose project gives each node a watchdog device, which Patroni uses by default. */
-  private static Optional<Boolean> devices(EnvironmentPlan plan) {
-    if (!(plan.kind() instanceof ComposePlan copy)) {
-      return Optional.empty();
-    }
-    JsonNode model = copy.model();
-    return only(plan.nodes().stream().allMatch(node -> copy.hasWatchdog(model, node)), true);
+    return stated
+        .or(settled)
+        .or(
+            ClusterFacts.ofWatchdog(
+                watchdog(files).or(() -> only(plan.kind().hasWatchdogs(plan.nodes()), true))));
   }
 
   private record Contradictions(

@@ -90,6 +90,15 @@ public record Subject(
               .flatMap(path -> UserFile.read(path, new Problems()).stream())
               .filter(each -> each.kind() != Kind.ENVIRONMENT)
               .forEach(files::add);
+          JsonNode others = file.json("proxy." + ImportedFiles.NODE_FILES);
+          (others.isArray() ? others.valueStream() : Stream.of(others))
+              .filter(JsonNode::isString)
+              .flatMap(name ->
+                  UserFile.read(file.path().resolveSibling(name.asString()), new Problems())
+                      .stream())
+              .filter(each -> !files.contains(each))
+              .toList()
+              .forEach(files::add);
           if (file.at("agent.configuration").orElse(null) instanceof LocatedNode.Mapping own) {
             new PatroniFile(own, false).checkFailsOver(problems);
           }

@@ -78,7 +78,7 @@ final class UnappliedSettings {
       all.postgresql(postgresql);
       all.node(node);
     }
-    all.times(dynamic.get());
+
     all.cascading(nodes);
     all.differences(sections);
     all.facts(facts);
@@ -141,18 +141,6 @@ final class UnappliedSettings {
     }
   }
 
-  /** An environment file has to replace such a value, and so tells the real one. */
-  private void times(PatroniFile dynamic) {
-    Stream.of("ttl", "loop_wait", "retry_timeout")
-        .filter(key ->
-            dynamic.number(key, 0).isEmpty() && UserFile.ofKind(files, Kind.ENVIRONMENT).isEmpty())
-        .forEach(key ->
-            add(
-                key,
-                "its value is not a number of seconds, so Patroni rejects the whole dynamic configuration",
-                ALL));
-  }
-
   private void cascading(List<PatroniFile> nodes) {
     String tag = "replicatefrom";
     if (nodes.stream().filter(node -> node.tags().entry(tag).isPresent()).count()
@@ -199,7 +187,8 @@ final class UnappliedSettings {
           "the files do not tell it; state it with --proxies",
           List.of(PROXY_LOSS));
     }
-    if (facts.watchdog().orElse(true)) {
+    // The reference agent has its guardian.
+    if (facts.watchdog().orElse(true) && plan.offers(Capability.PATRONI)) {
       add(
           "watchdog",
           facts.watchdog().isPresent()

@@ -18,10 +18,14 @@ import java.util.stream.Collectors;
 final class SlowHealthChecks implements AdviceRule {
   private static final double SLOW_RISE = 2;
 
+  /** With the advised checks. */
+  private static final double USUAL_FALL = 10;
+
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
     Timings timings = situation.timings();
-    boolean fallsLate = situation.objective().isExceededBy(timings.fall());
+    boolean fallsLate =
+        timings.fall() > USUAL_FALL && situation.objective().isExceededBy(timings.fall());
     if (!fallsLate && timings.rise() <= SLOW_RISE) {
       return Optional.empty();
     }

@@ -122,6 +122,17 @@ public record ComposePlan(
   }
 
   @Override
+  public boolean listsAllMembers() {
+    return !draft;
+  }
+
+  @Override
+  public boolean hasWatchdogs(List<NodeName> nodes) {
+    JsonNode model = model();
+    return nodes.stream().allMatch(node -> hasWatchdog(model, node));
+  }
+
+  @Override
   public Capabilities capabilities() {
     return Capabilities.COPY;
   }

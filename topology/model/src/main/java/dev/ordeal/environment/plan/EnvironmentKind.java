@@ -21,6 +21,11 @@ public sealed interface EnvironmentKind permits EnvironmentKind.Built, ComposePl
     public Capabilities capabilities() {
       return Capabilities.BUILT;
     }
+
+    @Override
+    public boolean listsAllMembers() {
+      return true;
+    }
   }
 
   /** The user's files from which members are started: the first of them, and all. */
@@ -66,6 +71,16 @@ public sealed interface EnvironmentKind permits EnvironmentKind.Built, ComposePl
   /** The workload's database on the nodes; empty if the file names none. */
   default Optional<String> database() {
     return Optional.empty();
+  }
+
+  /** Whether the plan is known to have all members of the store and all proxies. */
+  default boolean listsAllMembers() {
+    return false;
+  }
+
+  /** Whether the user is known to give each of {@code nodes} a watchdog device. */
+  default boolean hasWatchdogs(List<NodeName> nodes) {
+    return false;
   }
 
   /** False if only the route to the nodes is known. */
