@@ -94,6 +94,11 @@ record MemberAddresses(
         .flatMap(PatroniApi::tls);
   }
 
+  @Override
+  public boolean verifiesHosts() {
+    return PatroniApi.verifiesHosts();
+  }
+
   /** An address may be virtual or translated, so servers are told apart by their start times. */
   @Override
   public Optional<String> memberAt(String address) {

@@ -1,6 +1,7 @@
 package dev.ordeal.live.existing;
 
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.ComposePlan.ApiLogin;
@@ -71,6 +72,10 @@ public record PatroniApi(String url) {
     return Optional.ofNullable(System.getenv(VARIABLE + name)).filter(value -> !value.isEmpty());
   }
 
+  static boolean verifiesHosts() {
+    return variable("INSECURE").filter(PatroniModes::isTrue).isEmpty();
+  }
+
   static Optional<SSLContext> tls(String url) {
     if (!url.startsWith("https")) {
       return Optional.empty();
@@ -108,7 +113,10 @@ public record PatroniApi(String url) {
 
   HttpService service() {
     return new HttpService(
-        Endpoint.parse(url.replaceFirst(".*//", "")), ConnectionSecurity.NONE, tls(url));
+        Endpoint.parse(url.replaceFirst(".*//", "")),
+        ConnectionSecurity.NONE,
+        tls(url),
+        verifiesHosts());
   }
 
   /**

@@ -49,6 +49,11 @@ public interface Addresses {
     return Optional.empty();
   }
 
+  /** Whether the certificate of an HTTPS service must name the host in its address. */
+  default boolean verifiesHosts() {
+    return false;
+  }
+
   /** The address that moves between members, if there is one. */
   default Optional<String> virtualAddress() {
     return Optional.empty();

@@ -28,6 +28,7 @@ public final class HttpService {
   private final Endpoint endpoint;
   private final ConnectionSecurity security;
   private final Optional<SSLContext> tls;
+  private final boolean verifiesHost;
 
   /** One for all requests, or the JDK would not reuse connections. */
   private final Optional<SSLSocketFactory> sockets;
@@ -40,6 +41,18 @@ public final class HttpService {
    * @param tls present for a service of a copy that uses HTTPS
    */
   public HttpService(Endpoint endpoint, ConnectionSecurity security, Optional<SSLContext> tls) {
+    this(endpoint, security, tls, false);
+  }
+
+  /**
+   * @param verifiesHost whether the certificate must name the host, which a copy's cannot
+   */
+  public HttpService(
+      Endpoint endpoint,
+      ConnectionSecurity security,
+      Optional<SSLContext> tls,
+      boolean verifiesHost) {
+    this.verifiesHost = verifiesHost;
     this.endpoint = endpoint;
     this.security = security;
     this.tls = tls;
@@ -67,7 +80,10 @@ public final class HttpService {
     return PortPurposes.isServed(plan, member, port)
         ? Optional.of(
             new HttpService(
-                addresses.of(member, port), plan.security(), addresses.tls(member, port)))
+                addresses.of(member, port),
+                plan.security(),
+                addresses.tls(member, port),
+                addresses.verifiesHosts()))
         : Optional.empty();
   }
 
@@ -81,7 +97,7 @@ public final class HttpService {
 
   /** The same service, reached by HTTPS. */
   public HttpService withTls(SSLContext context) {
-    return new HttpService(endpoint, security, Optional.of(context));
+    return new HttpService(endpoint, security, Optional.of(context), verifiesHost);
   }
 
   /**
@@ -147,7 +163,9 @@ public final class HttpService {
     connection.setInstanceFollowRedirects(false);
     if (connection instanceof HttpsURLConnection https && sockets.isPresent()) {
       https.setSSLSocketFactory(sockets.get());
-      https.setHostnameVerifier((_, _) -> true);
+      if (!verifiesHost) {
+        https.setHostnameVerifier((_, _) -> true);
+      }
     }
     int millis = (int) Math.max(1, limit.toMillis());
     connection.setConnectTimeout(millis);
