@@ -75,7 +75,10 @@ final class ShortWalRetention implements AdviceRule {
   }
 
   private static Optional<Diagnosis> diagnosis(long kept, Advice advice) {
-    Diagnosis diagnosis = Diagnosis.of(advice);
+    // Under load, even a running standby can fall that far behind.
+    Diagnosis diagnosis =
+        Diagnosis.of(advice)
+            .explaining(finding -> finding.is(StandardFailure.LONG_REPLICA_OUTAGE, Harm.NO_WRITES));
     return (kept <= USUAL_KEEP_SIZE
             ? diagnosis.predicting(Harm.NOT_RECOVERED, StandardFailure.LONG_REPLICA_OUTAGE)
             : diagnosis.warning(

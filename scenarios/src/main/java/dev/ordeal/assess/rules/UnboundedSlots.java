@@ -5,10 +5,17 @@ import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.assess.advice.Diagnosis;
 import dev.ordeal.assess.advice.Situation;
+import dev.ordeal.yaml.Quantity;
+import java.time.Duration;
 import java.util.Optional;
 
-/** A permanent slot whose consumer is gone keeps WAL for ever, on every node. */
+/**
+ * A permanent slot whose consumer is gone keeps WAL for ever, and that of a dead member for {@code
+ * member_slots_ttl}.
+ */
 final class UnboundedSlots implements AdviceRule {
+  private static final Duration LONG = Duration.ofDays(1);
+
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
@@ -18,16 +25,25 @@ final class UnboundedSlots implements AdviceRule {
                 file.patroni()
                     .filter(each -> !file.json(each.pathOf("slots")).isEmpty())
                     .isPresent());
+    boolean keepsMembers =
+        settings
+            .dynamic("member_slots_ttl")
+            .flatMap(text -> Quantity.duration(text.matches("\\d+") ? text + "s" : text))
+            .filter(time -> time.compareTo(LONG) >= 0)
+            .isPresent();
     return Diagnosis.of(
             new Advice(
                 "no `max_slot_wal_keep_size` limits the WAL that it keeps",
                 "Set `max_slot_wal_keep_size` to what the disk can spare.",
                 "A consumer that falls further behind loses its slot."))
         .warning(
-            "When the consumer of a permanent slot stops, the disks of all nodes fill up",
+            (hasSlots
+                    ? "When the consumer of a permanent slot stops"
+                    : "While `member_slots_ttl` keeps the slot of a dead member")
+                + ", the disks of the other nodes fill up",
             "the clients of a copy do not write that much")
         .when(
-            hasSlots
+            (hasSlots || keepsMembers)
                 && settings.megabytes("max_slot_wal_keep_size").filter(mb -> mb >= 0).isEmpty()
                 && situation.facts().postgresqlVersion().filter(major -> major < 13).isEmpty());
   }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -79,7 +78,7 @@ final class PatroniImport {
       }
     }
     postgresql();
-    if (Set.of("kind", "members", "image").containsAll(environment.keysOf("store"))) {
+    if (List.of("kind", "members", "image").containsAll(environment.keysOf("store"))) {
       result.take("store.timers", root.position(), "default", "the store's default timers");
     }
     if (file.isLocal()) {
