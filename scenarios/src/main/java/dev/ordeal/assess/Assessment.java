@@ -114,7 +114,10 @@ public record Assessment(
     if (weaknesses.stream().anyMatch(each -> review.isPresent() && each.misses(objective))) {
       return Outcome.FAIL;
     }
-    boolean isOpen = isReviewOnly() ? !review.orElseThrow().isComplete : results.size() < planned;
+    boolean isOpen =
+        isReviewOnly()
+            ? !review.orElseThrow().isComplete || !unknown().isEmpty()
+            : results.size() < planned;
     return results.stream()
         .map(FailureResult::outcome)
         .reduce(isOpen ? Outcome.INCONCLUSIVE : Outcome.PASS, Outcome::worse);
@@ -123,6 +126,11 @@ public record Assessment(
   @JsonIgnore
   public boolean isReviewOnly() {
     return review.filter(Forecasts::isAlone).isPresent();
+  }
+
+  /** The settings whose effect the review cannot tell. */
+  List<String> unknown() {
+    return forecasts().stream().flatMap(each -> each.unknown().stream()).distinct().toList();
   }
 
   public List<Forecast> forecasts() {

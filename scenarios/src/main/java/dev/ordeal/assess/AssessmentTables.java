@@ -67,7 +67,7 @@ public record AssessmentTables(Assessment assessment) {
                     + prediction(advised)),
         now.failure().title(),
         Optional.empty(),
-        misses ? Outcome.FAIL : Outcome.PASS,
+        misses ? Outcome.FAIL : now.unknown().isEmpty() ? Outcome.PASS : Outcome.INCONCLUSIVE,
         !now.harms().isEmpty());
   }
 
@@ -75,7 +75,9 @@ public record AssessmentTables(Assessment assessment) {
   private static String prediction(Forecast forecast) {
     return !forecast.harms().isEmpty()
         ? words(forecast.harms())
-        : forecast.worstCase().isPresent() ? "ok" : "no harm found";
+        : !forecast.unknown().isEmpty()
+            ? UNKNOWN
+            : forecast.worstCase().isPresent() ? "ok" : "no harm found";
   }
 
   static String worstCase(Forecast forecast) {

@@ -74,7 +74,7 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
   /** What the advice was measured to cost. */
   public List<String> sideEffects() {
     List<String> lines = new ArrayList<>();
-    new Proof(assessment.results(), assessment.advised())
+    new Proof(assessment.forecasts(), assessment.results(), assessment.advised())
         .newHarms()
         .forEach(finding ->
             lines.add(

@@ -212,7 +212,7 @@ public final class Assessor {
       progress.stage("A copy with the advice");
       Optional<String> failure =
           repeat("advised", settings, repeated(settings), advised, scratch, progress, countdown);
-      var proof = new Proof(results, advised);
+      var proof = new Proof(review.forecasts(), results, advised);
       weaknesses =
           weaknesses.stream()
               .map(each ->
@@ -379,7 +379,7 @@ public final class Assessor {
                 request.simulated() ? ", simulated" : "");
     Stream<String> unapplied =
         subject.unapplied().stream()
-            .map(each -> "cannot test `%s`: %s".formatted(each.setting(), each.reason()));
+            .map(each -> "cannot test %s: %s".formatted(each.setting(), each.reason()));
     return new Assessment(
         Assessment.SCHEMA,
         OrdealVersion.text(),

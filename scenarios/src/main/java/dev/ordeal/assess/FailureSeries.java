@@ -179,10 +179,6 @@ final class FailureSeries {
                 folder.getFileName() + "/" + trial.folder().getFileName(),
                 timings,
                 situation.commitMode())
-            .without(
-                situation.subject().unapplied().stream()
-                    .filter(each -> each.failures().contains(failure))
-                    .map(each -> "`" + each.setting() + "`")
-                    .toList()));
+            .without(situation.subject().unappliedIn(failure)));
   }
 }

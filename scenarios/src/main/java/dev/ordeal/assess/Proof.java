@@ -3,31 +3,37 @@ package dev.ordeal.assess;
 import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.FailureResult;
+import dev.ordeal.assess.failures.Forecast;
 import dev.ordeal.assess.failures.Harm;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Judges advice by the runs with and without it.
  *
+ * @param forecasts for the cluster as it is, which stand in for runs that were not made
  * @param before of the cluster as it is
  * @param after of a copy with all advice that could be tried
  */
-record Proof(List<FailureResult> before, List<FailureResult> after) {
+record Proof(List<Forecast> forecasts, List<FailureResult> before, List<FailureResult> after) {
   /** The harms that only the runs with the advice have shown. */
   List<Finding> newHarms() {
-    List<Finding> known = Finding.in(before);
+    List<Finding> known =
+        Stream.concat(
+                Finding.in(before).stream(),
+                forecasts.stream()
+                    .flatMap(each ->
+                        each.harms().stream().map(harm -> new Finding(each.failure(), harm))))
+            .toList();
     return Finding.in(after).stream()
         .filter(finding -> known.stream().noneMatch(each -> hides(each, finding)))
         .toList();
   }
 
   /** Where writes did not resume before, nothing was known about what follows. */
-  private boolean hides(Finding earlier, Finding finding) {
-    boolean isSameFailure =
-        earlier.failure() == finding.failure()
-            || before.stream().noneMatch(result -> result.failure() == finding.failure());
-    return isSameFailure
+  private static boolean hides(Finding earlier, Finding finding) {
+    return (earlier.failure() == finding.failure() || finding.harm() == Harm.MISROUTED)
         && (earlier.isLike(finding) || (earlier.harm() == Harm.NO_WRITES && finding.isSlow()));
   }
 

@@ -26,9 +26,15 @@ public record Regressions(List<String> found, List<String> unknown) {
     var all = new Regressions(new ArrayList<>(), new ArrayList<>());
     all.compareReviews(baseline, now);
     if (now.isReviewOnly()) {
+      if (now.outcome() == Outcome.INCONCLUSIVE) {
+        all.unknown.add("the review is inconclusive");
+      }
       return all;
     }
     for (FailureResult before : baseline.results()) {
+      if (isOptional(before.failure(), baseline, now)) {
+        continue;
+      }
       Optional<FailureResult> after = now.result(before.failure());
       after.ifPresent(result -> all.compare(baseline, before, result));
       if (after
@@ -39,11 +45,23 @@ public record Regressions(List<String> found, List<String> unknown) {
       }
     }
     now.results().stream()
+        .filter(result -> !result.failure().isTargeted())
         .filter(result ->
             baseline.result(result.failure()).filter(FailureResult::hasConclusiveOutage).isEmpty())
         .forEach(
             result -> all.unknown.add(result.failure().word() + " has no result in the baseline"));
     return all;
+  }
+
+  /**
+   * The reviews compare what a targeted failure shows. Releases without a review ran two failures
+   * by default that no setting of Patroni decides.
+   */
+  private static boolean isOptional(StandardFailure failure, Assessment baseline, Assessment now) {
+    return failure.isTargeted()
+        || (baseline.review().isEmpty()
+            && now.result(failure).isEmpty()
+            && List.of(StandardFailure.FULL_DISK, StandardFailure.FROZEN_AGENT).contains(failure));
   }
 
   /** The settings predict the same every time, so any difference counts. */

@@ -12,6 +12,7 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Patch;
 import dev.ordeal.assess.input.Setting;
+import dev.ordeal.assess.input.UnappliedSetting;
 import dev.ordeal.assess.rules.Rules;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,23 +39,25 @@ final class Review {
   private final Situation asIs;
   private final Predicate<StandardFailure> isSelected;
   private final List<Entry> entries = new ArrayList<>();
+  private final List<Step> steps = new ArrayList<>();
   private final List<Forecast> forecasts;
   private Situation advised;
 
-  /** A weakness of the cluster as it is, and the cluster once its advice is followed. */
+  /** The cluster after one change, and the weakness whose advice has that change. */
+  private record Step(Situation after, Entry entry) {}
+
+  /** A weakness of the cluster as it is. */
   private static final class Entry {
     final AdviceRule rule;
     final Set<Finding> findings = new LinkedHashSet<>();
     final Optional<Risk> risk;
     Advice advice;
-    Situation after;
     double secondsSaved;
 
-    Entry(AdviceRule rule, Diagnosis diagnosis, Situation after) {
+    Entry(AdviceRule rule, Diagnosis diagnosis) {
       this.rule = rule;
       this.risk = diagnosis.risk();
       this.advice = diagnosis.advice();
-      this.after = after;
     }
   }
 
@@ -85,18 +88,18 @@ final class Review {
     Optional<Diagnosis> before = diagnose(rule, asIs);
     Optional<Diagnosis> now = diagnose(rule, advised);
     if (before.isPresent() && now.isPresent()) {
-      var entry = new Entry(rule, before.get(), advised);
+      var entry = new Entry(rule, before.get());
       Advice advice = now.get().advice();
       entry.advice =
           new Advice(entry.advice.cause(), advice.change(), advice.price(), advice.settings());
       entry.findings.addAll(findings(before.get()));
       entries.add(entry);
       follow(advice, entry);
-      entry.after = advised;
+
     } else if (before.isPresent()) {
       Entry cure = firstAfterWhich(state -> diagnose(rule, state).isEmpty());
       if (findings(before.get()).isEmpty()) {
-        var entry = new Entry(rule, before.get(), advised);
+        var entry = new Entry(rule, before.get());
         entry.advice =
             new Advice(
                 entry.advice.cause(),
@@ -117,13 +120,11 @@ final class Review {
     Situation next = advised.with(advice.settings());
     entry.secondsSaved += advised.timings().failover() - next.timings().failover();
     advised = next;
+    steps.add(new Step(next, entry));
   }
 
   private Entry firstAfterWhich(Predicate<Situation> test) {
-    return entries.stream()
-        .filter(entry -> test.test(entry.after))
-        .findFirst()
-        .orElseGet(entries::getLast);
+    return steps.stream().filter(step -> test.test(step.after)).findFirst().orElseThrow().entry;
   }
 
   private Optional<Diagnosis> diagnose(AdviceRule rule, Situation situation) {
@@ -171,7 +172,8 @@ final class Review {
             after.stream()
                 .filter(each -> each.failure() == before.failure())
                 .findFirst()
-                .orElseGet(() -> new Forecast(before.failure(), Optional.empty(), List.of())))
+                .orElseGet(
+                    () -> new Forecast(before.failure(), Optional.empty(), List.of(), List.of())))
         .toList();
   }
 
@@ -185,6 +187,7 @@ final class Review {
             .flatMap(rule -> rule.diagnose(situation).stream())
             .flatMap(diagnosis -> predicted(diagnosis).stream())
             .toList();
+    List<StandardFailure> slow = situation.slowFailures();
     List<Forecast> found = new ArrayList<>();
     for (StandardFailure failure : StandardFailure.values()) {
       Set<Harm> harms = EnumSet.noneOf(Harm.class);
@@ -193,11 +196,20 @@ final class Review {
           situation.worstCase(failure).filter(_ -> !harms.contains(Harm.NO_WRITES));
       harms.remove(Harm.AT_RISK);
       if (!harms.isEmpty() || (isSelected.test(failure) && !failure.isTargeted())) {
-        worst.filter(situation.objective()::isExceededBy).ifPresent(_ -> harms.add(Harm.AT_RISK));
-        found.add(new Forecast(failure, worst, List.copyOf(harms)));
+        if (slow.contains(failure) && !harms.contains(Harm.NO_WRITES)) {
+          harms.add(Harm.AT_RISK);
+        }
+        found.add(new Forecast(failure, worst, List.copyOf(harms), unknown(failure)));
       }
     }
     return found;
+  }
+
+  /** A watchdog cannot be tested, but the rules know its effect. */
+  private List<String> unknown(StandardFailure failure) {
+    return asIs.subject().unappliedIn(failure).stream()
+        .filter(setting -> !setting.equals(UnappliedSetting.WATCHDOG))
+        .toList();
   }
 
   /** Those that miss the objective come first, then by their worst harm and the time they cost. */

@@ -7,7 +7,9 @@ import dev.ordeal.assess.Assessment;
 import dev.ordeal.assess.AssessmentSummary;
 import dev.ordeal.assess.PlantedWeakness;
 import dev.ordeal.assess.advice.Weakness;
+import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.Harm;
+import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.evidence.StoredJson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,7 +114,7 @@ class AssessCommandTest {
         folder, "  authentication:", "  pre_promote: /bin/fence\n  authentication:");
     var called = assess("--only=power-loss", "--rto=35s");
     assertThat(called.exitCode()).isEqualTo(3);
-    assertThat(called.error()).contains("| not tested |", "depends on `postgresql.pre_promote`");
+    assertThat(called.error()).contains("| not tested |", "depends on postgresql.pre_promote");
   }
 
   @Test
@@ -169,6 +171,21 @@ class AssessCommandTest {
     var called = assess("--only=server-crash,switchover");
     assertThat(called.error()).contains("2/2").doesNotContain("1/2");
     assertThat(result(called).results()).hasSize(2).startsWith(whole.results().getFirst());
+  }
+
+  @Test
+  void following_the_advice_against_a_targeted_failure_is_no_regression() throws IOException {
+    PlantedWeakness.NON_STRICT_REPLICATION.writeInto(folder);
+    String others =
+        "--without=power-loss,lagging-replication,store-outage,isolated-primary,network-blip,server-crash,replica-loss,host-loss,proxy-loss,frozen-agent,full-disk";
+    Called before = assess(others, "--rpo=0", "--no-proof");
+    assertThat(result(before).results())
+        .extracting(FailureResult::failure)
+        .contains(StandardFailure.LONE_PRIMARY);
+    Path baseline = Files.writeString(folder.resolve("before.json"), before.output());
+    PlantedWeakness.writeSound(folder);
+    assertThat(assess(others, "--rpo=0", "--no-proof", "--baseline=" + baseline).exitCode())
+        .isZero();
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.ordeal.environment.configuration.PatroniTimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -103,6 +104,86 @@ class AssessReviewTest {
     assertThat(called.exitCode()).isOne();
     assertThat(called.error())
         .contains("reads `synchronous_mode: quorum` as off", "synchronous_mode=true");
+  }
+
+  @Test
+  void strict_mode_is_not_applied_to_two_nodes() throws IOException {
+    List<String> files =
+        PlantedWeakness.writeSound(
+            folder,
+            "    synchronous_mode_strict: true\n",
+            "",
+            "    server db3 198.18.0.13:5432 check port 8008\n",
+            "");
+    var called = review(files, "--rpo=0");
+
+    assertThat(called.exitCode()).isOne();
+    assertThat(called.error()).contains("Add a second synchronous standby, and only then");
+    assertThat(result(called).change()).isEmpty();
+  }
+
+  @Test
+  void health_checks_are_not_blamed_for_time_that_the_wait_for_a_standby_hides()
+      throws IOException {
+    List<String> files =
+        PlantedWeakness.writeSound(
+            folder, "ttl: 20", "ttl: 30", "loop_wait: 2", "loop_wait: 10", "rise 1", "rise 6");
+
+    assertThat(result(review(files, "--rto=50s", "--only=power-loss")).weaknesses())
+        .extracting(Weakness::rule)
+        .contains("long-lease")
+        .doesNotContain("slow-health-checks");
+  }
+
+  @Test
+  void a_delay_that_patroni_drops_is_no_weakness() throws IOException {
+    List<String> files =
+        PlantedWeakness.writeSound(folder, "\"on\"", "\"on\", recovery_min_apply_delay: 1h");
+
+    assertThat(result(review(files)).weaknesses()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ',198.18.0.22:2379,198.18.0.23:2379' | ''                             | the size of the store
+          '  listen: 0.0.0.0:5432'             | '  pre_promote: /usr/bin/fence' | postgresql.pre_promote
+          """)
+  void what_the_settings_do_not_tell_is_not_met(String old, String text, String unknown)
+      throws IOException {
+    var called = review(PlantedWeakness.writeSound(folder, old, text), "--rto=35s");
+
+    assertThat(called.exitCode()).isEqualTo(3);
+    assertThat(called.error()).contains("Inconclusive, since the result depends on " + unknown);
+  }
+
+  @Test
+  void the_loss_of_a_host_takes_at_least_as_long_as_that_of_a_node() throws IOException {
+    assertThat(
+            review(PlantedWeakness.writeSound(folder), "--only=host-loss", "--rto=5s").exitCode())
+        .isOne();
+  }
+
+  @Test
+  void tags_of_the_user_and_an_obsolete_bootstrap_section_have_no_misspelt_keys()
+      throws IOException {
+    List<String> files =
+        new ArrayList<>(
+            PlantedWeakness.writeSound(
+                folder,
+                "loop_wait",
+                "loop_wiat",
+                "watchdog:",
+                "tags: { failover: true, replica: reports }\nwatchdog:"));
+    files.add(
+        Files.writeString(folder.resolve("shown.yml"), "loop_wait: 3\nfailsafe_mode: true\n")
+            .toString());
+
+    assertThat(result(review(files)).weaknesses())
+        .extracting(Weakness::rule)
+        .doesNotContain("misspelt-key");
   }
 
   @Test

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.assess.PlantedWeakness;
 import dev.ordeal.assess.advice.ClusterSettings;
+import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.input.ClusterFacts;
 import dev.ordeal.assess.input.Patch;
 import dev.ordeal.assess.input.ReportedCluster;
@@ -144,6 +145,28 @@ class ReportedClusterTest {
     assertThat(patch.shown()).isEqualTo("the dynamic configuration:\n+ ttl: 40\n");
     assertThat(new ClusterSettings(patch.applied(folder, problems).orElseThrow()).dynamic("ttl"))
         .hasValue("40");
+  }
+
+  @Test
+  void the_command_reviews_a_url_with_the_file_of_one_member_and_sends_only_get()
+      throws IOException {
+    List<String> files = PlantedWeakness.writeSound(folder);
+    var called =
+        Called.with(
+            "assess",
+            "--plan",
+            "--json",
+            "--runs=" + result,
+            "http://127.0.0.1:" + server.getAddress().getPort(),
+            files.get(0),
+            files.get(1));
+
+    assertThat(AssessCommandTest.result(called).weaknesses())
+        .extracting(Weakness::rule)
+        .containsExactly("no-failsafe-mode", "no-rewind");
+    assertThat(called.error())
+        .startsWith("cluster: shop, 3 nodes under patroni:45/10/10, synchronous replication");
+    assertThat(requests).containsExactly("GET /patroni", "GET /cluster", "GET /config");
   }
 
   @Test

@@ -20,7 +20,7 @@ public record Advice(String cause, String change, String price, List<Setting> se
   public Advice and(Advice further) {
     return new Advice(
         cause,
-        change + " " + further.change,
+        "%s Also, because %s: %s".formatted(change, further.cause, further.change),
         (price + " " + further.price).strip(),
         Stream.concat(settings.stream(), further.settings.stream()).toList());
   }

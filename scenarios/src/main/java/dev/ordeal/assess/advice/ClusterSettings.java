@@ -68,6 +68,11 @@ public final class ClusterSettings {
         || nodes().stream().anyMatch(file -> file.at("bootstrap.dcs").isPresent());
   }
 
+  /** The same for one setting, which can also be a placeholder that a container fills in. */
+  public boolean isKnown(String path) {
+    return areKnown() && dynamic(path).filter(value -> value.contains("$")).isEmpty();
+  }
+
   /** A dynamic setting; empty if it is absent or unknown. */
   public Optional<String> dynamic(String path) {
     Optional<String> inPlan =

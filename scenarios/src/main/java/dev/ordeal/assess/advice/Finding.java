@@ -22,6 +22,11 @@ public record Finding(StandardFailure failure, Harm harm) {
   /** The worst of {@code findings}, as a sentence without its full stop. */
   public static String describe(List<Finding> findings) {
     Finding worst = findings.stream().min(WORST_FIRST).orElseThrow();
+    // That run reads the errors of the time before the switchover.
+    if (worst.harm == Harm.MISROUTED
+        && findings.contains(new Finding(StandardFailure.SWITCHOVER, Harm.MISROUTED))) {
+      return "Even without a failure, " + worst.harm.clause();
+    }
     long more =
         findings.stream().filter(worst::isLike).map(Finding::failure).distinct().count() - 1;
     return "When %s%s, %s"

@@ -81,7 +81,7 @@ public record Situation(
   public CommitMode commitMode() {
     String mode =
         settings
-            .dynamic("synchronous_mode")
+            .advised(Setting.Place.DYNAMIC, "synchronous_mode")
             .orElse(has(Capability.QUORUM_MODE) ? "quorum" : "" + has(Capability.SYNCHRONOUS_MODE));
     boolean isQuorum = mode.equals("quorum") && !isOlderThan(4);
     boolean isSynchronous = isQuorum || PatroniModes.isTrue(mode);
@@ -97,10 +97,13 @@ public record Situation(
     return timings().worstCase(failure, commitMode()).filter(_ -> areTimingsKnown());
   }
 
-  /** The failures whose worst case exceeds the RTO. */
+  /** The failures whose worst case exceeds the RTO. That of a host is at least that of a node. */
   public List<StandardFailure> slowFailures() {
     return Stream.of(StandardFailure.values())
-        .filter(failure -> worstCase(failure).filter(objective::isExceededBy).isPresent())
+        .filter(failure ->
+            worstCase(failure == StandardFailure.HOST_LOSS ? StandardFailure.POWER_LOSS : failure)
+                .filter(objective::isExceededBy)
+                .isPresent())
         .toList();
   }
 

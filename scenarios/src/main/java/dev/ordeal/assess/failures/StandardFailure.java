@@ -56,7 +56,10 @@ public enum StandardFailure {
 
   /** Whether writes can resume only after the leader key has expired. */
   public boolean waitsForLease() {
-    return List.of(POWER_LOSS, LAGGING_REPLICATION, ISOLATED_PRIMARY, HOST_LOSS, FROZEN_AGENT)
-        .contains(this);
+    return waitingForLease().contains(this);
+  }
+
+  public static List<StandardFailure> waitingForLease() {
+    return List.of(POWER_LOSS, LAGGING_REPLICATION, ISOLATED_PRIMARY, HOST_LOSS, FROZEN_AGENT);
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.assess.input;
 
+import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniFile;
@@ -142,6 +143,14 @@ public record Subject(
                         .resolveSibling("")
                         .getFileName())
                 : plan.name());
+  }
+
+  /** The settings on which a failure depends, and which the copy lacks. */
+  public List<String> unappliedIn(StandardFailure failure) {
+    return unapplied.stream()
+        .filter(each -> each.failures().contains(failure))
+        .map(UnappliedSetting::setting)
+        .toList();
   }
 
   /** Whether its environment was derived from the files of Patroni and HAProxy. */

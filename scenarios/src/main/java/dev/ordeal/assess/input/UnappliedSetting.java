@@ -10,4 +10,6 @@ import java.util.List;
  * @param reason a clause that can follow "because"
  * @param failures those whose result depends on it; the copy cannot pass them
  */
-public record UnappliedSetting(String setting, String reason, List<StandardFailure> failures) {}
+public record UnappliedSetting(String setting, String reason, List<StandardFailure> failures) {
+  public static final String WATCHDOG = "watchdog";
+}

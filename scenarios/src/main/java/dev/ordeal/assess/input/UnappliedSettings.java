@@ -98,15 +98,13 @@ final class UnappliedSettings {
     addIfSet(section, "before_stop", PROGRAM, DEMOTING);
     addIfSet(section, "callbacks", PROGRAM, List.of());
     addIfSet(section, "custom_conf", "Ordeal was not given that file", List.of());
-    for (String group : List.of("recovery_conf.", "parameters.")) {
-      addIfSet(
-          section, group + "restore_command", "the copy does not have your archive", List.of());
-      addIfSet(
-          section,
-          group + "recovery_min_apply_delay",
-          "the standbys of the copy must replay at once to be measured",
-          NEEDING_STANDBYS);
-    }
+    addIfSet(
+        section, "recovery_conf.restore_command", "the copy does not have your archive", List.of());
+    addIfSet(
+        section,
+        "recovery_conf.recovery_min_apply_delay",
+        "the standbys of the copy must replay at once to be measured",
+        NEEDING_STANDBYS);
     if (plan.replication().mode() == Replication.Mode.ASYNCHRONOUS) {
       addIfSet(
           section,
@@ -190,7 +188,7 @@ final class UnappliedSettings {
     // The reference agent has its guardian.
     if (facts.watchdog().orElse(true) && plan.offers(Capability.PATRONI)) {
       add(
-          "watchdog",
+          UnappliedSetting.WATCHDOG,
           facts.watchdog().isPresent()
               ? "containers have no watchdog device"
               : "Patroni uses a device if there is one, and containers have none; if your nodes have none either, pass --watchdog no",

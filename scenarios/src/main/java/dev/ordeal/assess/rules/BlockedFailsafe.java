@@ -5,6 +5,7 @@ import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.assess.advice.Diagnosis;
 import dev.ordeal.assess.advice.Situation;
+import dev.ordeal.assess.input.ReportedCluster;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.assess.input.UserFile;
 import dev.ordeal.environment.configuration.PatroniModes;
@@ -21,7 +22,7 @@ final class BlockedFailsafe implements AdviceRule {
       return Optional.empty();
     }
     return settings.nodes().stream()
-        .filter(node -> refusesMembers(node, settings))
+        .filter(node -> !ReportedCluster.made(node) && refusesMembers(node, settings))
         .findFirst()
         .map(node ->
             new Advice(

@@ -5,6 +5,7 @@ import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.assess.advice.Diagnosis;
 import dev.ordeal.assess.advice.Situation;
+import dev.ordeal.assess.input.ReportedCluster;
 import dev.ordeal.assess.input.UserFile;
 import java.util.List;
 import java.util.Optional;
@@ -46,11 +47,15 @@ final class ConflictingNodes implements AdviceRule {
     return Optional.empty();
   }
 
-  /** Empty for a placeholder. Patroni ignores the slashes around a namespace. */
+  /**
+   * Empty for a placeholder, and for the logins of a member without a file. Patroni ignores the
+   * slashes around a namespace.
+   */
   private static Optional<String> value(ClusterSettings settings, UserFile node, String path) {
     return settings
         .local(node, path)
-        .filter(text -> !text.startsWith("$"))
+        .filter(
+            text -> !text.startsWith("$") && (UNIQUE.contains(path) || !ReportedCluster.made(node)))
         .map(text -> path.equals("namespace") ? text.replaceAll("^/+|/+$", "") : text);
   }
 

@@ -7,15 +7,12 @@ import dev.ordeal.assess.advice.Diagnosis;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.UserFile;
 import dev.ordeal.environment.configuration.PatroniModes;
-import java.util.List;
 import java.util.Optional;
 
 /** A standby that delays its replay has to catch up before it can be promoted. */
 final class DelayedCandidate implements AdviceRule {
-  private static final List<String> PATHS =
-      List.of(
-          "postgresql.recovery_conf.recovery_min_apply_delay",
-          "postgresql.parameters.recovery_min_apply_delay");
+  /** Patroni drops this parameter from {@code postgresql.parameters}. */
+  private static final String PATH = "postgresql.recovery_conf.recovery_min_apply_delay";
 
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
@@ -27,7 +24,7 @@ final class DelayedCandidate implements AdviceRule {
                     new Advice(
                         "%s has `recovery_min_apply_delay`, but can be promoted"
                             .formatted(node.path()),
-                        "Give that node the tags `nofailover` and `nosync`, or remove the delay.",
+                        "Remove the delay or, if enough other nodes remain, give that node the tags `nofailover` and `nosync`.",
                         "One candidate fewer."))
                 .warning(
                     "When the delayed standby is chosen, writes wait until it has replayed its"
@@ -36,9 +33,10 @@ final class DelayedCandidate implements AdviceRule {
   }
 
   private static boolean isDelayed(UserFile node) {
-    return PATHS.stream()
-        .flatMap(path -> node.patroni().flatMap(file -> file.setting(path)).stream())
-        .anyMatch(delay -> delay.matches("0*[1-9].*"));
+    return node.patroni()
+        .flatMap(file -> file.setting(PATH))
+        .filter(delay -> delay.matches("0*[1-9].*"))
+        .isPresent();
   }
 
   private static boolean isExcluded(UserFile node, ClusterSettings settings) {

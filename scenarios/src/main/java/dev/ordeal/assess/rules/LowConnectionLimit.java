@@ -26,6 +26,13 @@ final class LowConnectionLimit implements AdviceRule {
   /** The sessions a second that the clients of an assessment open while the primary is silent. */
   private static final double ATTEMPTS_PER_SECOND = 9;
 
+  private static final List<StandardFailure> SILENT_PRIMARY =
+      List.of(
+          StandardFailure.POWER_LOSS,
+          StandardFailure.LAGGING_REPLICATION,
+          StandardFailure.ISOLATED_PRIMARY,
+          StandardFailure.HOST_LOSS);
+
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
     String advised = Setting.CONNECTION_LIMIT.value();
@@ -36,13 +43,16 @@ final class LowConnectionLimit implements AdviceRule {
         .map(limit ->
             Diagnosis.of(
                     new Advice(
-                        "clients that retry on the silent primary use up HAProxy's `maxconn` of %d, and HAProxy 3.0.11 keeps their sessions"
+                        "clients that try the silent primary 9 times a second use up a `maxconn` of %d in HAProxy 3.0.11, which does not free such sessions"
                             .formatted(limit),
                         "Raise `maxconn` to %s.".formatted(advised),
-                        "HAProxy may need more memory and file descriptors.",
+                        "HAProxy may need more memory and file descriptors. To protect `max_connections`, give each server a `maxconn` of its own.",
                         Setting.CONNECTION_LIMIT))
-                .predicting(Harm.NO_WRITES, StandardFailure.POWER_LOSS)
-                .predictingOnlyIf(limit <= ATTEMPTS_PER_SECOND * secondsOfConnecting(situation))
+                .predicting(
+                    Harm.NO_WRITES,
+                    limit <= ATTEMPTS_PER_SECOND * secondsOfConnecting(situation)
+                        ? SILENT_PRIMARY
+                        : List.of())
                 .explaining(finding -> wasFull(finding, limit, situation)));
   }
 

@@ -30,7 +30,14 @@ final class MisspeltKey implements AdviceRule {
 
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
-    List<Typo> all = situation.subject().files().stream().flatMap(MisspeltKey::typos).toList();
+    // Once a cluster runs, `bootstrap` has no effect.
+    boolean isRunning =
+        !UserFile.ofKind(situation.subject().files(), UserFile.Kind.DYNAMIC).isEmpty();
+    List<Typo> all =
+        situation.subject().files().stream()
+            .flatMap(MisspeltKey::typos)
+            .filter(typo -> !isRunning || !typo.section.startsWith("bootstrap"))
+            .toList();
     Map<String, Typo> byKey = new LinkedHashMap<>();
     all.forEach(typo -> byKey.putIfAbsent(typo.path(typo.written()), typo));
     Collection<Typo> typos = byKey.values();
@@ -53,13 +60,21 @@ final class MisspeltKey implements AdviceRule {
         .flatMap(patroni ->
             Stream.concat(
                 KnownKeys.of(patroni).entrySet().stream()
-                    .flatMap(
-                        each -> typos(file, each.getKey(), each.getValue(), Integer.MAX_VALUE)),
+                    .flatMap(each ->
+                        typos(
+                            file,
+                            each.getKey(),
+                            each.getValue(),
+                            each.getKey().equals("tags") ? 2 : Integer.MAX_VALUE)),
                 KnownKeys.parameterSections(patroni)
                     .flatMap(section -> typos(file, section, KnownKeys.PARAMETERS, 2))));
   }
 
-  /** A section with a `command` is a method to create replicas, which can have any name. */
+  /**
+   * A section with a {@code command} is a method to create replicas, which can have any name.
+   *
+   * @param edits few where other keys are legal too, as among tags and parameters
+   */
   private static Stream<Typo> typos(UserFile file, String section, List<String> known, int edits) {
     List<LocatedNode.Entry> entries = KnownKeys.entries(file, section);
     List<String> present = entries.stream().map(entry -> entry.key().text()).toList();
@@ -71,7 +86,9 @@ final class MisspeltKey implements AdviceRule {
             Suggestion.nearest(entry.key().text(), known)
                 .filter(meant -> !present.contains(meant))
                 .filter(meant -> Suggestion.distance(entry.key().text(), meant) <= edits)
-                .filter(meant -> edits > 2 || !meant.equalsIgnoreCase(entry.key().text()))
+                .filter(meant ->
+                    !section.endsWith("parameters") || !meant.equalsIgnoreCase(entry.key().text()))
+                .filter(meant -> !meant.equals("no" + entry.key().text()))
                 .map(meant -> new Typo(file, section, entry, meant))
                 .stream());
   }

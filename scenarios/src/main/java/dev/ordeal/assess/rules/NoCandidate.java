@@ -38,9 +38,7 @@ final class NoCandidate implements AdviceRule {
                 "Remove that tag from at least two nodes.",
                 "Those nodes must be able to carry the load of the primary.");
     return Diagnosis.of(advice)
-        .predicting(Harm.NO_WRITES, StandardFailure.POWER_LOSS)
-        .explaining(
-            finding -> finding.harm() == Harm.NO_WRITES && finding.failure().waitsForLease())
+        .predicting(Harm.NO_WRITES, StandardFailure.waitingForLease())
         .when(successors + situation.nodes() - situation.plan().nodes().size() < 2);
   }
 

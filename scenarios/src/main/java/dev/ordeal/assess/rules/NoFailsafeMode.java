@@ -26,7 +26,7 @@ final class NoFailsafeMode implements AdviceRule {
     return Diagnosis.of(advice)
         .predicting(Harm.NO_WRITES, StandardFailure.STORE_OUTAGE)
         .explaining(finding -> finding.is(StandardFailure.STORE_OUTAGE, Harm.TOO_SLOW))
-        .predictingOnlyIf(situation.settings().areKnown())
+        .predictingOnlyIf(situation.settings().isKnown("failsafe_mode"))
         .when(
             situation.isConfigurable()
                 && (!situation.settings().isOn("failsafe_mode") || situation.isOlderThan(3)));

@@ -6,6 +6,7 @@ import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.assess.advice.Diagnosis;
 import dev.ordeal.assess.advice.Situation;
+import dev.ordeal.assess.input.ReportedCluster;
 import dev.ordeal.assess.input.UserFile;
 import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.promises.Capability;
@@ -23,6 +24,7 @@ final class NoReplicationAccess implements AdviceRule {
     boolean areLinesKnown =
         UserFile.ofKind(situation.subject().files(), UserFile.Kind.DYNAMIC).isEmpty();
     return settings.nodes().stream()
+        .filter(node -> !ReportedCluster.made(node))
         .filter(node -> areLinesKnown || node.at("postgresql.pg_hba").isPresent())
         .filter(_ -> UnreachableNode.hasSeveralHosts(settings) && situation.has(Capability.REPLICA))
         .flatMap(

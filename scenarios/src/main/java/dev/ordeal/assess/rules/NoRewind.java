@@ -14,7 +14,7 @@ import java.util.Optional;
 final class NoRewind implements AdviceRule {
   static final String KEY = "postgresql.use_pg_rewind";
 
-  /** Whether a diverged node is copied anew if it cannot be rewound. */
+  /** Whether a diverged node is copied again if it cannot be rewound. */
   static boolean reinitializes(Situation situation) {
     return situation.settings().isOn("postgresql.remove_data_directory_on_diverged_timelines");
   }
@@ -35,7 +35,7 @@ final class NoRewind implements AdviceRule {
                 "Set `postgresql.use_pg_rewind: true`.",
                 "A rewind discards the commits that only the old primary has.",
                 Setting.dynamic(KEY, true)))
-        .predictingOnlyIf(situation.settings().areKnown() && !reinitializes(situation))
+        .predictingOnlyIf(situation.settings().isKnown(KEY) && !reinitializes(situation))
         .when(
             situation.isConfigurable()
                 && situation.has(Capability.REPLICA)

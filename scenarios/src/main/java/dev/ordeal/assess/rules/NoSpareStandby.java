@@ -29,9 +29,8 @@ final class NoSpareStandby implements AdviceRule {
     }
     return Optional.of(
         Diagnosis.of(candidates > 1 ? fewer(needed, candidates) : more(situation))
-            .predicting(Harm.NO_WRITES, StandardFailure.POWER_LOSS, StandardFailure.REPLICA_LOSS)
-            .explaining(
-                finding -> finding.harm() == Harm.NO_WRITES && finding.failure().waitsForLease()));
+            .predicting(Harm.NO_WRITES, StandardFailure.waitingForLease())
+            .predicting(Harm.NO_WRITES, StandardFailure.REPLICA_LOSS));
   }
 
   private static Advice fewer(long needed, long candidates) {

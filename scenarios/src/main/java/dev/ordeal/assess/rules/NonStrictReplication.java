@@ -18,13 +18,28 @@ final class NonStrictReplication implements AdviceRule {
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
     CommitMode mode = situation.commitMode();
-    return Diagnosis.of(
-            new Advice(
-                "without `synchronous_mode_strict`, a primary that has no standby commits alone",
-                "Set `synchronous_mode_strict: true`.",
-                "Nothing is committed while no standby is available.",
-                Setting.dynamic("synchronous_mode_strict", true)))
-        .predicting(Harm.LOST_WRITES, StandardFailure.LONE_PRIMARY)
+    String cause = "without `synchronous_mode_strict`, a primary that has no standby commits alone";
+    String price = "Nothing is committed while no standby is available.";
+    // With one standby, the loss of either node would stop all writes.
+    Diagnosis diagnosis =
+        Diagnosis.of(
+            situation.synchronousCandidates() > 1
+                ? new Advice(
+                    cause,
+                    "Set `synchronous_mode_strict: true`.",
+                    price,
+                    Setting.dynamic("synchronous_mode_strict", true))
+                : new Advice(
+                    cause,
+                    "Add a second synchronous standby, and only then set `synchronous_mode_strict: true`.",
+                    price));
+    // An environment file does not tell whether an observed quorum mode is strict.
+    boolean isKnown = !mode.isQuorum() || situation.settings().isKnown("synchronous_mode_strict");
+    return (isKnown
+            ? diagnosis.predicting(Harm.LOST_WRITES, StandardFailure.LONE_PRIMARY)
+            : diagnosis.warning(
+                "Unless strict mode is on, a manual failover can lose acknowledged writes",
+                "Ordeal could not read that setting"))
         .when(
             situation.isConfigurable()
                 && situation.objective().rpo().isPresent()

@@ -47,6 +47,15 @@ final class PortChecks implements AdviceRule {
         .when(situation.has(Capability.REPLICA) && (checksPorts || unchecked.isPresent()));
   }
 
+  /** Whether a standby is marked up before its promotion, even with the advice so far. */
+  static boolean keepsStandbysUp(Situation situation) {
+    return checksOnlyPorts(situation)
+        && situation
+            .settings()
+            .advised(Setting.Place.HAPROXY, Setting.AGENT_CHECK.name())
+            .isEmpty();
+  }
+
   private static boolean checksOnlyPorts(Situation situation) {
     return situation
         .proxy()

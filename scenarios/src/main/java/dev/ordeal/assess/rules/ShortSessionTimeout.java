@@ -38,7 +38,11 @@ final class ShortSessionTimeout implements AdviceRule {
                         "HAProxy closes a session that is silent for " + Quantity.text(timeout),
                         names.stream()
                             .map(name -> "`timeout %s %s`".formatted(name, ADVISED))
-                            .collect(Collectors.joining(" and ", "Set ", ".")),
+                            .collect(
+                                Collectors.joining(
+                                    " and ",
+                                    "Set ",
+                                    " for writes, and check those of the other ports.")),
                         "A session whose client has vanished stays open for that long.",
                         names.stream().map(name -> Setting.timeout(name, ADVISED)).toList()))
                 .predicting(Harm.DROPPED_SESSIONS, StandardFailure.IDLE_SESSIONS)

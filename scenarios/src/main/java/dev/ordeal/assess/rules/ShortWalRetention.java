@@ -11,18 +11,21 @@ import dev.ordeal.assess.input.Setting;
 import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.promises.Capability;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A replica that was down cannot catch up if the primary has removed the WAL that it needs. */
 final class ShortWalRetention implements AdviceRule {
   private static final long ENOUGH_MEGABYTES = 1024;
   private static final long USUAL_KEEP_SIZE = 128;
+  private static final String COPIED_ANEW =
+      "When a replica is down for long, it has to be copied again";
   private static final String SLOT_LIMIT = "max_slot_wal_keep_size";
 
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
-    if (!settings.areKnown() || !situation.has(Capability.REPLICA) || hasArchive(situation)) {
+    if (!settings.isKnown("postgresql.use_slots")
+        || !situation.has(Capability.REPLICA)
+        || hasArchive(situation)) {
       return Optional.empty();
     }
     long kept =
@@ -31,6 +34,16 @@ final class ShortWalRetention implements AdviceRule {
             .or(() -> settings.number("postgresql.parameters.wal_keep_segments").map(n -> n * 16))
             .orElse(USUAL_KEEP_SIZE);
     Optional<Long> slotLimit = settings.megabytes(SLOT_LIMIT).filter(limit -> limit >= 0);
+    if (situation.isOlderThan(4)) {
+      return Diagnosis.of(
+              new Advice(
+                  "Patroni before version 4 drops its slot at once, which leaves %d MB of WAL"
+                      .formatted(kept),
+                  "Set `wal_keep_size` to what the disk can spare, at least `1GB`.",
+                  "Each node keeps that much WAL at all times."))
+          .warning(COPIED_ANEW, "a copy has Ordeal's own `wal_keep_size`")
+          .when(kept < ENOUGH_MEGABYTES);
+    }
     String price = "A replica that is down makes the primary keep its WAL; watch the free space.";
     if (settings
         .dynamic("postgresql.use_slots")
@@ -66,12 +79,7 @@ final class ShortWalRetention implements AdviceRule {
 
   private static boolean hasArchive(Situation situation) {
     return situation.has(Capability.ARCHIVE)
-        || Stream.of("recovery_conf", "parameters")
-            .anyMatch(section ->
-                situation
-                    .settings()
-                    .dynamic("postgresql." + section + ".restore_command")
-                    .isPresent());
+        || situation.settings().dynamic("postgresql.recovery_conf.restore_command").isPresent();
   }
 
   private static Optional<Diagnosis> diagnosis(long kept, Advice advice) {
@@ -81,9 +89,7 @@ final class ShortWalRetention implements AdviceRule {
             .explaining(finding -> finding.is(StandardFailure.LONG_REPLICA_OUTAGE, Harm.NO_WRITES));
     return (kept <= USUAL_KEEP_SIZE
             ? diagnosis.predicting(Harm.NOT_RECOVERED, StandardFailure.LONG_REPLICA_OUTAGE)
-            : diagnosis.warning(
-                "When a replica is down for long, it has to be copied anew",
-                "the clients of a copy do not write that much"))
+            : diagnosis.warning(COPIED_ANEW, "the clients of a copy do not write that much"))
         .when(kept < ENOUGH_MEGABYTES);
   }
 

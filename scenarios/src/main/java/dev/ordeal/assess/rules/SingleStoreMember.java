@@ -16,7 +16,8 @@ import java.util.Optional;
 final class SingleStoreMember implements AdviceRule {
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
-    String change = "Run three store members on separate machines, and list them all in `hosts`.";
+    String change =
+        "Run three store members on separate machines, and let each node reach them all.";
     Optional<Integer> members = situation.facts().storeMembers();
     if (members.isEmpty()) {
       return situation.settings().nodes().stream()
@@ -46,11 +47,10 @@ final class SingleStoreMember implements AdviceRule {
         .when(members.get() == 1 || members.get() == 2);
   }
 
-  /** Consul's agents and etcd's proxies are meant to be the only address. */
+  /** An agent or proxy on the node itself is meant to be the only address. */
   private static boolean hasOneAddress(PatroniStore store) {
-    return store.section().startsWith("etcd")
+    return store.kind().isPresent()
         && store.addressKey().filter(List.of("host", "hosts", "url")::contains).isPresent()
-        && store.settings().at("use_proxies").isEmpty()
         && store.addresses().size() == 1
         && !UnreachableNode.LOOPBACK.test(
             store.addresses().getFirst().replaceFirst("^\\w+://", ""));

@@ -26,7 +26,7 @@ final class SlowHealthChecks implements AdviceRule {
     Timings timings = situation.timings();
     boolean fallsLate =
         timings.fall() > USUAL_FALL && situation.objective().isExceededBy(timings.fall());
-    if (!fallsLate && timings.rise() <= SLOW_RISE) {
+    if ((!fallsLate && timings.rise() <= SLOW_RISE) || PortChecks.keepsStandbysUp(situation)) {
       return Optional.empty();
     }
     List<Setting> settings =
@@ -38,8 +38,13 @@ final class SlowHealthChecks implements AdviceRule {
               Setting.server("fastinter", "1s"),
               Setting.server("fall", 3)));
     }
-    Predicate<StandardFailure> isRouted =
-        failure -> failure != StandardFailure.REPLICA_LOSS && failure != StandardFailure.PROXY_LOSS;
+    // The wait for a synchronous standby can hide the time of the checks.
+    Situation after = situation.with(settings);
+    Predicate<StandardFailure> gains =
+        failure -> {
+          StandardFailure bounded = failure.waitsForLease() ? StandardFailure.POWER_LOSS : failure;
+          return !after.worstCase(bounded).equals(situation.worstCase(bounded));
+        };
     return Optional.of(
         Diagnosis.of(
                 new Advice(
@@ -53,8 +58,8 @@ final class SlowHealthChecks implements AdviceRule {
                         .collect(Collectors.joining(" ", "Set `", "` on the servers for writes.")),
                     "Each replica is checked once per second.",
                     settings))
-            .predicting(Harm.AT_RISK, situation.slowFailures().stream().filter(isRouted).toList())
-            .explaining(finding -> finding.isSlow() && isRouted.test(finding.failure())));
+            .predicting(Harm.AT_RISK, situation.slowFailures().stream().filter(gains).toList())
+            .explaining(finding -> finding.isSlow() && gains.test(finding.failure())));
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.assess.advice.Diagnosis;
 import dev.ordeal.assess.advice.Situation;
+import dev.ordeal.assess.input.UserFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -31,11 +32,23 @@ final class UnreachableNode implements AdviceRule {
         .anyMatch(address -> address.matches("[\\w.-]+:\\d+") && !LOOPBACK.test(address));
   }
 
+  /** Whether a file has only loopback addresses although HAProxy has several hosts. */
+  static boolean isProbablyOverridden(UserFile node, ClusterSettings settings) {
+    return !hasSeveralHosts(settings)
+        && settings.local(node, "restapi.connect_address").filter(LOOPBACK).isPresent()
+        && settings.servers().stream()
+                .map(server -> server.address().host())
+                .filter(LOOPBACK.negate())
+                .distinct()
+                .count()
+            > 1;
+  }
+
   @Override
   public Optional<Diagnosis> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
     return settings.nodes().stream()
-        .filter(_ -> hasSeveralHosts(settings))
+        .filter(node -> hasSeveralHosts(settings) || isProbablyOverridden(node, settings))
         .flatMap(node ->
             PATHS.stream()
                 .filter(path -> settings.local(node, path).filter(LOOPBACK).isPresent())
@@ -45,8 +58,10 @@ final class UnreachableNode implements AdviceRule {
         .map(cause ->
             Diagnosis.of(new Advice(cause, "Use an address that the other hosts can reach.", ""))
                 .risking(
-                    "The other nodes and the proxy cannot reach a node",
-                    true,
+                    hasSeveralHosts(settings)
+                        ? "The other nodes and the proxy cannot reach a node"
+                        : "Unless `PATRONI_*` variables override its addresses, a node cannot be reached",
+                    hasSeveralHosts(settings),
                     ConflictingNodes.OWN_ADDRESSES));
   }
 

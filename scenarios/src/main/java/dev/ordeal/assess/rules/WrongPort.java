@@ -16,13 +16,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** HAProxy's checks or sessions go to a port on which the node has no such service. */
 final class WrongPort implements AdviceRule {
   /** What the comparison of the user's files shows. */
   static List<RouteMistake> mistakes(Situation situation) {
     List<PatroniFile> files =
-        situation.settings().nodes().stream().flatMap(node -> node.patroni().stream()).toList();
+        situation.settings().nodes().stream()
+            .filter(node -> !UnreachableNode.isProbablyOverridden(node, situation.settings()))
+            .flatMap(node -> node.patroni().stream())
+            .toList();
     return situation
         .settings()
         .writes()
@@ -33,7 +37,8 @@ final class WrongPort implements AdviceRule {
   /** The diagnosis of any reason for which clients cannot reach some primary. */
   static Diagnosis unreachable(Advice advice) {
     return Diagnosis.of(advice)
-        .predicting(Harm.NO_WRITES, StandardFailure.POWER_LOSS, StandardFailure.SWITCHOVER)
+        .predicting(Harm.NO_WRITES, StandardFailure.waitingForLease())
+        .predicting(Harm.NO_WRITES, StandardFailure.SWITCHOVER, StandardFailure.SERVER_CRASH)
         .explaining(finding ->
             List.of(Harm.NO_WRITES, Harm.NOT_RECOVERED, Harm.MISROUTED).contains(finding.harm()));
   }
@@ -45,11 +50,12 @@ final class WrongPort implements AdviceRule {
     Map<String, Advice> byChange = new LinkedHashMap<>();
     all.forEach(each -> byChange.putIfAbsent(each.change(), each));
     return byChange.values().stream()
-        .reduce((one, other) -> {
-          Advice both = one.and(other);
-          return new Advice(
-              one.cause() + ", and " + other.cause(), both.change(), "", both.settings());
-        })
+        .reduce((one, other) ->
+            new Advice(
+                one.cause() + ", and " + other.cause(),
+                one.change() + " " + other.change(),
+                "",
+                Stream.concat(one.settings().stream(), other.settings().stream()).toList()))
         .map(WrongPort::unreachable);
   }
 
@@ -80,7 +86,7 @@ final class WrongPort implements AdviceRule {
               tls.apiHasTls()
                   ? new Advice(
                       "the REST API has TLS, but HAProxy checks without it (%s)".formatted(place),
-                      "Add `check-ssl`, and `verify required ca-file FILE`, to each server.",
+                      "Add `check-ssl` to each server by hand, with `verify` and `ca-file` as your certificates need.",
                       "")
                   : new Advice(
                       "HAProxy checks with TLS (%s), but the REST API has none".formatted(place),

@@ -218,11 +218,10 @@ class SameClusterTest {
   }
 
   @Test
-  void a_time_with_a_unit_decides_every_failure() throws IOException {
-    assertThat(plain("{scope: a, bootstrap: {dcs: {ttl: 20s}}}").orElseThrow().unapplied())
-        .anyMatch(each ->
-            each.setting().equals("ttl")
-                && each.failures().size() == StandardFailure.values().length);
+  void a_time_with_a_unit_is_refused_instead_of_being_taken_for_the_default() throws IOException {
+    assertThat(plain("{scope: a, bootstrap: {dcs: {ttl: 20s}}}")).isEmpty();
+    assertThat(problems.inOrder().getFirst().message())
+        .isEqualTo("expected a whole number for `ttl`");
   }
 
   @ParameterizedTest
