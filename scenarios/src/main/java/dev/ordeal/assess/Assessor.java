@@ -35,7 +35,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -221,7 +220,7 @@ public final class Assessor {
                       : each)
               .toList();
     }
-    List<StandardFailure> left = forReferenceAgent(Finding.in(state(false).best()).stream());
+    List<StandardFailure> left = forReferenceAgent(Finding.in(state(false).best()));
     if (!left.isEmpty()) {
       progress.stage("What remains, under Ordeal's reference agent");
       List<Setting> all = Stream.concat(settings.stream(), REFERENCE_AGENT.stream()).toList();
@@ -265,7 +264,7 @@ public final class Assessor {
   }
 
   /** The failures in which Patroni misses the objective even with the advice. */
-  private List<StandardFailure> forReferenceAgent(Stream<Finding> findings) {
+  private List<StandardFailure> forReferenceAgent(List<Finding> findings) {
     boolean applies =
         request.depth() == Depth.RUNS_WITH_ADVICE
             && !request.isQuick()
@@ -273,7 +272,7 @@ public final class Assessor {
             && subject.plan().offers(Capability.PATRONI)
             && subject.plan().offers(Capability.BOTH_AGENTS);
     List<StandardFailure> left =
-        findings
+        findings.stream()
             .filter(each ->
                 each.isSlow()
                     || each.harm() == Harm.TWO_PRIMARIES
@@ -333,35 +332,15 @@ public final class Assessor {
     List<Setting> settings = Review.settings(tried);
     Situation changed = situation.with(settings);
     List<Forecast> after = review.advisedForecasts();
-    Stream<Finding> left =
-        after.stream()
-            .flatMap(each -> each.harms().stream().map(harm -> new Finding(each.failure(), harm)));
+
     Situation underReference =
         changed.with(List.of(Setting.dynamic("ttl", 10), Setting.dynamic("loop_wait", 1)));
-    return seconds(situation, asIs.sets.keySet(), review.forecasts(), results)
-        + seconds(changed, needsProof(tried) ? repeated(settings) : List.of(), after, advised)
-        + seconds(underReference, forReferenceAgent(left), List.of(), reference);
-  }
-
-  private double seconds(
-      Situation state,
-      Collection<StandardFailure> failures,
-      List<Forecast> forecasts,
-      List<FailureResult> done) {
-    FailureScenarios scenarios = scenarios(subject.plan(), state);
-    double seconds = done.isEmpty() && !failures.isEmpty() ? scenarios.start() : 0;
-    for (StandardFailure failure : failures) {
-      if (done.stream().noneMatch(each -> each.failure() == failure)) {
-        seconds +=
-            scenarios.duration(
-                failure,
-                forecasts.stream()
-                    .filter(each -> each.failure() == failure)
-                    .flatMap(each -> each.harms().stream())
-                    .toList());
-      }
-    }
-    return seconds;
+    return scenarios(subject.plan(), situation)
+            .duration(asIs.sets.keySet(), review.forecasts(), results)
+        + scenarios(subject.plan(), changed)
+            .duration(needsProof(tried) ? repeated(settings) : List.of(), after, advised)
+        + scenarios(subject.plan(), underReference)
+            .duration(forReferenceAgent(Finding.predictedBy(after)), List.of(), reference);
   }
 
   /** What is known so far. */

@@ -20,11 +20,7 @@ record Proof(List<Forecast> forecasts, List<FailureResult> before, List<FailureR
   /** The harms that only the runs with the advice have shown. */
   List<Finding> newHarms() {
     List<Finding> known =
-        Stream.concat(
-                Finding.in(before).stream(),
-                forecasts.stream()
-                    .flatMap(each ->
-                        each.harms().stream().map(harm -> new Finding(each.failure(), harm))))
+        Stream.concat(Finding.in(before).stream(), Finding.predictedBy(forecasts).stream())
             .toList();
     return Finding.in(after).stream()
         .filter(finding -> known.stream().noneMatch(each -> hides(each, finding)))

@@ -95,14 +95,12 @@ public record Regressions(List<String> found, List<String> unknown) {
 
   /** A targeted failure has a forecast only if a harm is predicted. */
   private static boolean isPredictedInBoth(Weakness weakness, Assessment baseline, Assessment now) {
-    return now.forecasts().stream()
-        .filter(each ->
+    return Finding.predictedBy(now.forecasts()).stream()
+        .filter(weakness.findings()::contains)
+        .anyMatch(each ->
             each.failure().isTargeted()
                 || baseline.forecasts().stream()
-                    .anyMatch(earlier -> earlier.failure() == each.failure()))
-        .anyMatch(each ->
-            each.harms().stream()
-                .anyMatch(harm -> weakness.findings().contains(new Finding(each.failure(), harm))));
+                    .anyMatch(earlier -> earlier.failure() == each.failure()));
   }
 
   private void compareWorstCases(

@@ -14,9 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -211,15 +209,12 @@ class AssessReviewTest {
               "mode: required",
               "mode: required, safety_margin: -1");
       Assessment found = result(review(files, "--only=power-loss", "--rto=" + rto + "s"));
-      Map<String, Long> advised = new TreeMap<>();
-      found
-          .weaknesses()
-          .getFirst()
-          .settings()
-          .forEach(each -> advised.put(each.name(), Long.valueOf(each.value())));
-      var chosen =
-          new PatroniTimes(
-              advised.get("ttl"), advised.get("loop_wait"), advised.get("retry_timeout"));
+      List<Long> advised =
+          found.weaknesses().getFirst().settings().stream()
+              .limit(3)
+              .map(each -> Long.valueOf(each.value()))
+              .toList();
+      var chosen = new PatroniTimes(advised.get(0), advised.get(1), advised.get(2));
 
       assertThat(PatroniTimes.adjusted(chosen.ttl(), chosen.loopWait(), chosen.retryTimeout()))
           .as(times)

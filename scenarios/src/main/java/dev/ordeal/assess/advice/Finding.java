@@ -2,6 +2,7 @@ package dev.ordeal.assess.advice;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.ordeal.assess.failures.FailureResult;
+import dev.ordeal.assess.failures.Forecast;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import java.util.Comparator;
@@ -16,6 +17,12 @@ public record Finding(StandardFailure failure, Harm harm) {
     return results.stream()
         .flatMap(result -> result.harms().stream().map(harm -> new Finding(result.failure(), harm)))
         .sorted(WORST_FIRST)
+        .toList();
+  }
+
+  public static List<Finding> predictedBy(List<Forecast> forecasts) {
+    return forecasts.stream()
+        .flatMap(each -> each.harms().stream().map(harm -> new Finding(each.failure(), harm)))
         .toList();
   }
 

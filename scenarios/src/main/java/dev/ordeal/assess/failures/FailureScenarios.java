@@ -9,6 +9,7 @@ import dev.ordeal.pages.PageFrame;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
@@ -129,15 +130,33 @@ public record FailureScenarios(
         .orElse("proxy");
   }
 
+  /** The usual seconds of those of {@code failures} that have no result yet. */
+  public double duration(
+      Collection<StandardFailure> failures, List<Forecast> forecasts, List<FailureResult> done) {
+    double seconds = done.isEmpty() && !failures.isEmpty() ? start() : 0;
+    for (StandardFailure failure : failures) {
+      if (done.stream().noneMatch(each -> each.failure() == failure)) {
+        seconds +=
+            duration(
+                failure,
+                forecasts.stream()
+                    .filter(each -> each.failure() == failure)
+                    .flatMap(each -> each.harms().stream())
+                    .toList());
+      }
+    }
+    return seconds;
+  }
+
   /** The usual seconds until a new cluster is ready. */
-  public double start() {
+  private double start() {
     return plan.offers(Capability.RUNNING_CLUSTER)
         ? 0
         : plan.offers(Capability.MANAGED_SETTINGS) ? 10 + timings.loopWait() : 60;
   }
 
   /** The usual seconds of one run on a cluster that is ready, with the recovery. */
-  public double duration(StandardFailure failure, List<Harm> expected) {
+  private double duration(StandardFailure failure, List<Harm> expected) {
     double cycle = timings.loopWait();
     double failover =
         expected.contains(Harm.NO_WRITES) ? patience() : timings.ttl() + 0.5 * timings.rise();

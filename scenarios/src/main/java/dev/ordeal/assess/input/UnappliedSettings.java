@@ -52,11 +52,10 @@ final class UnappliedSettings {
   private static final String PROGRAM = "the copy does not have your programs";
 
   private final List<UnappliedSetting> found = new ArrayList<>();
-  private final List<UserFile> files;
+
   private final EnvironmentPlan plan;
 
-  private UnappliedSettings(List<UserFile> files, EnvironmentPlan plan) {
-    this.files = files;
+  private UnappliedSettings(EnvironmentPlan plan) {
     this.plan = plan;
   }
 
@@ -66,7 +65,7 @@ final class UnappliedSettings {
     if (dynamic.isEmpty() || !plan.offers(Capability.MANAGED_SETTINGS)) {
       return List.of();
     }
-    var all = new UnappliedSettings(files, plan);
+    var all = new UnappliedSettings(plan);
     List<PatroniFile> nodes =
         UserFile.ofKind(files, Kind.PATRONI).stream()
             .flatMap(file -> file.patroni().stream())

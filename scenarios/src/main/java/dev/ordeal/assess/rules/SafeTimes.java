@@ -32,10 +32,10 @@ final class SafeTimes {
     long leastTtl = isPatroni ? 20 : 3;
     Timings shortest = now;
     for (long ttl = (long) Math.min(now.ttl(), LONGEST_TTL); ttl >= leastTtl; ttl--) {
-      long longestCycle = (long) Math.min(now.loopWait(), Math.max(1, ttl / 4));
+      long longestCycle = Math.clamp(ttl / 4, 1, Math.max(1, (long) now.loopWait()));
       long leastCycle = ttl == leastTtl ? 1 : Math.min(2, longestCycle);
       for (long cycle = longestCycle; cycle >= leastCycle; cycle--) {
-        long retry = (long) Math.min(Math.max(now.retryTimeout(), leastRetry), (ttl - cycle) / 2);
+        long retry = Math.min(Math.max((long) now.retryTimeout(), leastRetry), (ttl - cycle) / 2);
         var times = new Timings(ttl, cycle, retry, now.checks());
         if (retry >= leastRetry && !WatchdogMargin.losesSlack(situation, times)) {
           shortest = times;

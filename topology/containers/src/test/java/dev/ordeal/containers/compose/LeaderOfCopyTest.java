@@ -65,13 +65,15 @@ class LeaderOfCopyTest {
             (_, method, arguments) ->
                 method.getName().equals("tls")
                     ? Optional.empty()
-                    : new Endpoint(
-                        LOOPBACK.getHostAddress(),
-                        arguments[1].equals(ServicePorts.REST)
-                            ? Objects.requireNonNull(agents.get((NodeName) arguments[0]))
-                                .getAddress()
-                                .getPort()
-                            : refusing.getLocalPort()));
+                    : method.getName().equals("verifiesHosts")
+                        ? false
+                        : new Endpoint(
+                            LOOPBACK.getHostAddress(),
+                            arguments[1].equals(ServicePorts.REST)
+                                ? Objects.requireNonNull(agents.get((NodeName) arguments[0]))
+                                    .getAddress()
+                                    .getPort()
+                                : refusing.getLocalPort()));
     StoreProbes store =
         fake(
             StoreProbes.class,

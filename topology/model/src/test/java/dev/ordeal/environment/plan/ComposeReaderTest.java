@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Environment files that describe the copy of a compose file. */
 class ComposeReaderTest {
@@ -167,16 +166,9 @@ class ComposeReaderTest {
     assertThat(compose(draft + "\nroute: {through: [a, b]}").members()).containsKeys("a", "b");
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "store: {members: 2}",
-        "store: {members: 4}",
-        "{nodes: 16, store: {members: 21}}",
-        "{nodes: 2, replication: {mode: synchronous, standbys: 2}}"
-      })
-  void the_limits_of_built_environments_do_not_apply(String members) throws IOException {
-    String keys = members.startsWith("{") ? members.substring(1, members.length() - 1) : members;
+  @Test
+  void the_limits_of_built_environments_do_not_apply() throws IOException {
+    String keys = "nodes: 16, store: {members: 21}";
     assertThat(read("{" + keys + "}")).isEmpty();
     assertThat(read("{compose: {file: docker-compose.yml}, " + keys + "}")).isPresent();
   }

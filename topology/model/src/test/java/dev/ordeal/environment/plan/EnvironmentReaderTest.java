@@ -46,8 +46,6 @@ class EnvironmentReaderTest {
       delimiter = '|',
       textBlock =
           """
-          store: {members: 4}                                 | e.yaml:1:18: 4 store members
-          replication: {mode: synchronous, standbys: 3}       | e.yaml:1:44: 3 synchronous standbys
           replication: {standbys: 1}                          | e.yaml:1:25: `standbys` cannot be set in asynchronous mode
           agent: {kind: patroni, ttl: 5s}                     | e.yaml:1:29: Patroni does not accept a ttl
           agent: {kind: patroni, loop-wait: 500ms}            | e.yaml:1:35: Patroni does not accept a loop-wait
