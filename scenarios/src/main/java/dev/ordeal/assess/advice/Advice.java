@@ -2,6 +2,7 @@ package dev.ordeal.assess.advice;
 
 import dev.ordeal.assess.input.Setting;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +21,12 @@ public record Advice(String cause, String change, String price, List<Setting> se
   public Advice and(Advice further) {
     return new Advice(
         cause,
-        "%s Also, because %s: %s".formatted(change, further.cause, further.change),
+        "%s %s%s. %s"
+            .formatted(
+                change,
+                further.cause.substring(0, 1).toUpperCase(Locale.ROOT),
+                further.cause.substring(1),
+                further.change),
         (price + " " + further.price).strip(),
         Stream.concat(settings.stream(), further.settings.stream()).toList());
   }
