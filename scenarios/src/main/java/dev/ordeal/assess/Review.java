@@ -2,7 +2,7 @@ package dev.ordeal.assess;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Risk;
 import dev.ordeal.assess.advice.Situation;
@@ -54,7 +54,7 @@ final class Review {
     Advice advice;
     double secondsSaved;
 
-    Entry(AdviceRule rule, Diagnosis diagnosis) {
+    Entry(AdviceRule rule, RuleResult diagnosis) {
       this.rule = rule;
       this.risk = diagnosis.risk();
       this.advice = diagnosis.advice();
@@ -85,8 +85,8 @@ final class Review {
 
   /** Whether the rule applies, now or before the advice. */
   private boolean apply(AdviceRule rule) {
-    Optional<Diagnosis> before = diagnose(rule, asIs);
-    Optional<Diagnosis> now = diagnose(rule, advised);
+    Optional<RuleResult> before = diagnose(rule, asIs);
+    Optional<RuleResult> now = diagnose(rule, advised);
     if (before.isPresent() && now.isPresent()) {
       var entry = new Entry(rule, before.get());
       Advice advice = now.get().advice();
@@ -127,13 +127,13 @@ final class Review {
     return steps.stream().filter(step -> test.test(step.after)).findFirst().orElseThrow().entry;
   }
 
-  private Optional<Diagnosis> diagnose(AdviceRule rule, Situation situation) {
+  private Optional<RuleResult> diagnose(AdviceRule rule, Situation situation) {
     return rule.diagnose(situation)
         .filter(each -> each.risk().isPresent() || !findings(each).isEmpty());
   }
 
   /** The predicted harms, and those of the runs that it explains. */
-  private List<Finding> findings(Diagnosis diagnosis) {
+  private List<Finding> findings(RuleResult diagnosis) {
     List<Finding> predicted = predicted(diagnosis);
     Stream<Finding> seen =
         Finding.in(asIs.results()).stream()
@@ -146,7 +146,7 @@ final class Review {
   }
 
   /** An RPO does not depend on which failures were selected. */
-  private List<Finding> predicted(Diagnosis diagnosis) {
+  private List<Finding> predicted(RuleResult diagnosis) {
     return diagnosis.predicted().stream()
         .filter(each ->
             isSelected.test(each.failure())

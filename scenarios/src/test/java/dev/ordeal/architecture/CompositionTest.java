@@ -41,7 +41,6 @@ class CompositionTest {
           // Declare the kinds, with their timers and their keys in environment files.
           "StoreKind",
           "StoreTimers",
-          "StorePlan",
           "StoreForm",
           "StoreRules",
           "Versions",

@@ -71,7 +71,7 @@ class AdviceValidationIT {
             folder.resolve("validation.yaml"),
             """
             scenario: the patched file is valid
-            environment: { nodes: 1, store: { members: 1 }, agent: { kind: patroni }, versions: { patroni: %s } }
+            environment: { based-on: three-nodes, nodes: 1, store: { members: 1 }, agent: { kind: patroni, ttl: 20s, retry-timeout: 3s }, versions: { patroni: %s } }
             workload: { writes: 10/s }
             steps:
               - exec: { on: node1, run: %s, result: "patroni %1$s\\n1" }

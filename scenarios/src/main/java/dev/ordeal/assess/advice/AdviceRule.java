@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public interface AdviceRule {
   /** Empty if the cluster does not have this weakness. */
-  Optional<Diagnosis> diagnose(Situation situation);
+  Optional<RuleResult> diagnose(Situation situation);
 
   /** The URL of the documentation on which the rule rests. */
   String source();

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Timings;
 import dev.ordeal.environment.configuration.PatroniTimes;
@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 final class AdjustedTimes implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     PatroniTimes usual = PatroniTimes.USUAL;
     var written =
         new PatroniTimes(
@@ -25,7 +25,7 @@ final class AdjustedTimes implements AdviceRule {
     PatroniTimes used =
         PatroniTimes.adjusted(written.ttl(), written.loopWait(), written.retryTimeout());
     var times = new Timings(used.ttl(), used.loopWait(), used.retryTimeout(), Optional.empty());
-    return Diagnosis.of(
+    return RuleResult.of(
             new Advice(
                 written.loopWait() + 2 * written.retryTimeout() > written.ttl()
                     ? "`loop_wait` + 2 × `retry_timeout` (%d + 2 × %d) exceeds `ttl` (%d)"

@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -14,13 +14,13 @@ import java.util.Optional;
 /** A lagging replica is promoted without the last commits. */
 final class AsynchronousReplication implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     // Patroni 3 reads `quorum` as off.
     boolean quorum =
         situation.hasSpareStandby()
             && situation.isAtLeast(4)
             && !OneSynchronousStandby.routesBySyncState(situation);
-    return Diagnosis.of(
+    return RuleResult.of(
             new Advice(
                 cause(situation),
                 "Set `synchronous_mode: %s`.".formatted(quorum ? "quorum" : "true"),

@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.ReportedCluster;
 import dev.ordeal.assess.input.Setting;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** In failsafe mode the primary stays only if every member accepts its {@code POST /failsafe}. */
 final class BlockedFailsafe implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
     if (!settings.isOn("failsafe_mode")) {
       return Optional.empty();
@@ -34,7 +34,7 @@ final class BlockedFailsafe implements AdviceRule {
             ConflictingNodes.difference(settings, "restapi.authentication.password")
                 .map(cause -> new Advice(cause, "Give all nodes the same login.", "")))
         .map(advice ->
-            Diagnosis.of(advice)
+            RuleResult.of(advice)
                 .risking(
                     "When the store is unreachable, the primary steps down despite `failsafe_mode`",
                     true,

@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.ReportedCluster;
 import dev.ordeal.assess.input.UserFile;
@@ -60,7 +60,7 @@ final class ConflictingNodes implements AdviceRule {
   }
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
     return Stream.concat(
             UNIQUE.stream()
@@ -76,7 +76,7 @@ final class ConflictingNodes implements AdviceRule {
                 .map(cause -> new Advice(cause, "Give all nodes the same.", "")))
         .findFirst()
         .map(advice ->
-            Diagnosis.of(advice)
+            RuleResult.of(advice)
                 .risking(
                     "A node cannot join the cluster, or follow a new primary",
                     true,

@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.UserFile;
 import dev.ordeal.environment.configuration.PatroniModes;
@@ -15,12 +15,12 @@ final class DelayedCandidate implements AdviceRule {
   private static final String PATH = "postgresql.recovery_conf.recovery_min_apply_delay";
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     return situation.settings().nodes().stream()
         .filter(node -> isDelayed(node) && !isExcluded(node, situation.settings()))
         .findFirst()
         .map(node ->
-            Diagnosis.of(
+            RuleResult.of(
                     new Advice(
                         "%s has `recovery_min_apply_delay`, but can be promoted"
                             .formatted(node.path()),

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /** One failed health check marks the primary down, which closes all its sessions. */
 final class HastyHealthChecks implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     return situation
         .timings()
         .checks()
@@ -25,7 +25,7 @@ final class HastyHealthChecks implements AdviceRule {
           if (isFast) {
             settings.add(Setting.server("fastinter", "1s"));
           }
-          return Diagnosis.of(
+          return RuleResult.of(
                   new Advice(
                       "with `fall 1`, one failed check closes all sessions",
                       "Set `fall 3%s` on the servers for writes."

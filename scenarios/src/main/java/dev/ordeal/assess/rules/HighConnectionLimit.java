@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import java.util.Optional;
 
@@ -11,7 +11,7 @@ final class HighConnectionLimit implements AdviceRule {
   private static final long USUAL_CONNECTIONS = 100;
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     long connections =
         situation
             .settings()
@@ -23,7 +23,7 @@ final class HighConnectionLimit implements AdviceRule {
         .filter(limit -> limit.number().filter(number -> number > connections).isPresent())
         .findFirst()
         .map(limit ->
-            Diagnosis.of(
+            RuleResult.of(
                     new Advice(
                         "HAProxy lets %s sessions through (%s), but `max_connections` is %d"
                             .formatted(limit.text(), limit.position(), connections),

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.Setting;
 import java.util.Optional;
@@ -12,9 +12,9 @@ final class HighLagLimit implements AdviceRule {
   private static final long HIGH = 256L << 20;
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     long limit = situation.settings().number(LowLagLimit.KEY).orElse(LowLagLimit.USUAL);
-    return Diagnosis.of(
+    return RuleResult.of(
             new Advice(
                 "`%s` allows it".formatted(LowLagLimit.KEY),
                 "Set `%s: %d`.".formatted(LowLagLimit.KEY, LowLagLimit.USUAL),

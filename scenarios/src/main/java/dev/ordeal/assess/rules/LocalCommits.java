@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -14,7 +14,7 @@ final class LocalCommits implements AdviceRule {
   private static final String NAME = "synchronous_commit";
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     String value = situation.settings().parameter(NAME).orElse("on");
     boolean isSynchronous = situation.commitMode().isSynchronous();
     if (value.equals("remote_write")) {
@@ -31,8 +31,8 @@ final class LocalCommits implements AdviceRule {
         .when(value.equals("local") || situation.settings().isOff(NAME));
   }
 
-  private static Diagnosis diagnosis(String cause) {
-    return Diagnosis.of(
+  private static RuleResult diagnosis(String cause) {
+    return RuleResult.of(
         new Advice(
             cause,
             "Set `synchronous_commit: on`.",

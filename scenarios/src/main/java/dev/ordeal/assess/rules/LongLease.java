@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -20,7 +20,7 @@ final class LongLease implements AdviceRule {
   }
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     Timings now = situation.timings();
     List<StandardFailure> slow = situation.slowFailures();
     if (!situation.isConfigurable() || !slow.contains(StandardFailure.POWER_LOSS)) {
@@ -44,7 +44,7 @@ final class LongLease implements AdviceRule {
                 price(situation, times),
                 settings);
     return Optional.of(
-        Diagnosis.of(advice)
+        RuleResult.of(advice)
             .predicting(
                 Harm.AT_RISK,
                 slow.stream()

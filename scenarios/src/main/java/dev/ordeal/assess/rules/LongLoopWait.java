@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -17,7 +17,7 @@ final class LongLoopWait implements AdviceRule {
       List.of(StandardFailure.SERVER_CRASH, StandardFailure.SWITCHOVER);
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     List<StandardFailure> slow =
         situation.slowFailures().stream().filter(FAILURES::contains).toList();
     if (!situation.isConfigurable() || slow.isEmpty()) {
@@ -27,7 +27,7 @@ final class LongLoopWait implements AdviceRule {
     long advised = (long) SafeTimes.meeting(situation, FAILURES::contains).loopWait();
     String cause = "the agent acts only every " + Timings.text(now.loopWait());
     return Optional.of(
-        Diagnosis.of(
+        RuleResult.of(
                 advised < now.loopWait()
                     ? new Advice(
                         cause,

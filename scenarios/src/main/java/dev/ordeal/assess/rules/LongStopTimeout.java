@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Setting;
@@ -16,13 +16,13 @@ import java.util.Optional;
  */
 final class LongStopTimeout implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
     String key = LongStartTimeout.key(situation, "stop");
     long timeout = settings.number(key).orElse(0L);
     double rest = situation.worstCase(StandardFailure.SWITCHOVER).orElse(0.0);
     long advised = (long) (situation.objective().rto().orElse(0.0) - rest);
-    return Diagnosis.of(
+    return RuleResult.of(
             new Advice(
                 timeout > 0
                     ? "Patroni waits for the `%s` of %d s".formatted(key, timeout)

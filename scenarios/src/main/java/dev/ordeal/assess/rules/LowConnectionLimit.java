@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
@@ -34,14 +34,14 @@ final class LowConnectionLimit implements AdviceRule {
           StandardFailure.HOST_LOSS);
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     String advised = Setting.CONNECTION_LIMIT.value();
     return situation
         .subject()
         .connectionLimit()
         .filter(limit -> limit < Integer.parseInt(advised))
         .map(limit ->
-            Diagnosis.of(
+            RuleResult.of(
                     new Advice(
                         "clients that try the silent primary 9 times a second use up a `maxconn` of %d in HAProxy 3.0.11, which does not free such sessions"
                             .formatted(limit),

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -18,10 +18,10 @@ final class LowLagLimit implements AdviceRule {
   static final long LOW = 64 << 10;
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     long limit = situation.settings().number(KEY).orElse(USUAL);
-    Diagnosis diagnosis =
-        Diagnosis.of(
+    RuleResult diagnosis =
+        RuleResult.of(
                 new Advice(
                     "no replica is promoted that lags more than the %d bytes of `%s`"
                         .formatted(limit, KEY),

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.Setting;
 import java.util.Optional;
@@ -12,14 +12,14 @@ final class LowSyncLagLimit implements AdviceRule {
   private static final String KEY = "maximum_lag_on_syncnode";
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     return situation
         .settings()
         .number(KEY)
         .filter(limit ->
             limit > 0 && limit < LowLagLimit.LOW && situation.commitMode().waitsForOneStandby())
         .map(limit ->
-            Diagnosis.of(
+            RuleResult.of(
                     new Advice(
                         "`%s` is only %d bytes".formatted(KEY, limit),
                         "Set `%s: %d`.".formatted(KEY, LowLagLimit.USUAL),

@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.assess.input.UserFile;
@@ -28,20 +28,20 @@ final class MisplacedKey implements AdviceRule {
 
   /** Its path in the dynamic configuration. */
   private static Optional<String> home(String key) {
-    return KnownKeys.DYNAMIC.contains(key)
+    return SectionKeys.DYNAMIC.contains(key)
         ? Optional.of(key)
-        : Optional.of("postgresql." + key).filter(_ -> KnownKeys.SWITCHES.contains(key));
+        : Optional.of("postgresql." + key).filter(_ -> SectionKeys.SWITCHES.contains(key));
   }
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     Map<String, Stray> byPath = new LinkedHashMap<>();
     situation.subject().files().stream()
         .flatMap(MisplacedKey::strays)
         .filter(stray -> wouldChange(stray, situation.settings()))
         .forEach(stray -> byPath.putIfAbsent(stray.path, stray));
     Collection<Stray> strays = byPath.values();
-    return Diagnosis.of(
+    return RuleResult.of(
             new Advice(
                 strays.stream()
                     .map(stray -> "`%s` (%s)".formatted(stray.key.text(), stray.key.position()))
@@ -67,10 +67,10 @@ final class MisplacedKey implements AdviceRule {
   private static Stream<Stray> strays(UserFile file) {
     return file.patroni().stream()
         .flatMap(patroni -> {
-          Map<String, List<String>> known = KnownKeys.of(patroni);
-          return Stream.concat(known.keySet().stream(), KnownKeys.parameterSections(patroni))
+          Map<String, List<String>> known = SectionKeys.of(patroni);
+          return Stream.concat(known.keySet().stream(), SectionKeys.parameterSections(patroni))
               .flatMap(section ->
-                  KnownKeys.entries(file, section).stream()
+                  SectionKeys.entries(file, section).stream()
                       .filter(entry ->
                           !known.getOrDefault(section, List.of()).contains(entry.key().text())));
         })

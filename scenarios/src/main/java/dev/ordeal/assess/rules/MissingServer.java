@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.environment.configuration.RouteMistake;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** A node can become the primary, but no server of HAProxy leads to it. */
 final class MissingServer implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     String change = "Give each node one enabled `server` line with its own address.";
     return shared(situation)
         .map(cause -> WrongPort.unreachable(new Advice(cause, change, "")))
@@ -21,7 +21,7 @@ final class MissingServer implements AdviceRule {
             disabled(situation)
                 .or(() -> absent(situation))
                 .map(cause ->
-                    Diagnosis.of(new Advice(cause, change, ""))
+                    RuleResult.of(new Advice(cause, change, ""))
                         .risking(
                             "When that node becomes the primary, writes do not resume",
                             true,

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.assess.input.UserFile;
@@ -29,7 +29,7 @@ final class MisspeltKey implements AdviceRule {
   }
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     // Once a cluster runs, `bootstrap` has no effect.
     boolean isRunning =
         !UserFile.ofKind(situation.subject().files(), UserFile.Kind.DYNAMIC).isEmpty();
@@ -41,7 +41,7 @@ final class MisspeltKey implements AdviceRule {
     Map<String, Typo> byKey = new LinkedHashMap<>();
     all.forEach(typo -> byKey.putIfAbsent(typo.path(typo.written()), typo));
     Collection<Typo> typos = byKey.values();
-    return Diagnosis.of(
+    return RuleResult.of(
             new Advice(
                 typos.stream()
                     .map(typo -> "`%s` (%s)".formatted(typo.written(), typo.entry.key().position()))
@@ -59,15 +59,15 @@ final class MisspeltKey implements AdviceRule {
     return file.patroni().stream()
         .flatMap(patroni ->
             Stream.concat(
-                KnownKeys.of(patroni).entrySet().stream()
+                SectionKeys.of(patroni).entrySet().stream()
                     .flatMap(each ->
                         typos(
                             file,
                             each.getKey(),
                             each.getValue(),
                             each.getKey().equals("tags") ? 2 : Integer.MAX_VALUE)),
-                KnownKeys.parameterSections(patroni)
-                    .flatMap(section -> typos(file, section, KnownKeys.PARAMETERS, 2))));
+                SectionKeys.parameterSections(patroni)
+                    .flatMap(section -> typos(file, section, SectionKeys.PARAMETERS, 2))));
   }
 
   /**
@@ -76,7 +76,7 @@ final class MisspeltKey implements AdviceRule {
    * @param edits few where other keys are legal too, as among tags and parameters
    */
   private static Stream<Typo> typos(UserFile file, String section, List<String> known, int edits) {
-    List<LocatedNode.Entry> entries = KnownKeys.entries(file, section);
+    List<LocatedNode.Entry> entries = SectionKeys.entries(file, section);
     List<String> present = entries.stream().map(entry -> entry.key().text()).toList();
     return entries.stream()
         .filter(

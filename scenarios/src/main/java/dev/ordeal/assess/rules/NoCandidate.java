@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 final class NoCandidate implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     AgentPlan agent = situation.plan().agent();
     boolean isSynchronous = situation.commitMode().isSynchronous();
     List<NodeName> leaders =
@@ -37,7 +37,7 @@ final class NoCandidate implements AdviceRule {
                     : "`nosync` leaves no synchronous standby that could be promoted",
                 "Remove that tag from at least two nodes.",
                 "Those nodes must be able to carry the load of the primary.");
-    return Diagnosis.of(advice)
+    return RuleResult.of(advice)
         .predicting(Harm.NO_WRITES, StandardFailure.waitingForLease())
         .when(successors + situation.nodes() - situation.plan().nodes().size() < 2);
   }

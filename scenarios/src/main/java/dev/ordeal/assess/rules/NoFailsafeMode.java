@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /** A leader that cannot renew its key steps down. */
 final class NoFailsafeMode implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     String cause = situation.presumably("the primary steps down without `failsafe_mode`");
     Advice advice =
         situation.isOlderThan(3)
@@ -23,7 +23,7 @@ final class NoFailsafeMode implements AdviceRule {
                 "It helps only while the primary reaches the REST API of every member."
                     + (situation.isAtLeast(3) ? "" : " Patroni before version 3 ignores it."),
                 Setting.dynamic("failsafe_mode", true));
-    return Diagnosis.of(advice)
+    return RuleResult.of(advice)
         .predicting(Harm.NO_WRITES, StandardFailure.STORE_OUTAGE)
         .explaining(finding -> finding.is(StandardFailure.STORE_OUTAGE, Harm.TOO_SLOW))
         .predictingOnlyIf(situation.settings().isKnown("failsafe_mode"))

@@ -4,7 +4,7 @@ import com.google.common.net.HostAndPort;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.ReportedCluster;
 import dev.ordeal.assess.input.UserFile;
@@ -18,7 +18,7 @@ final class NoReplicationAccess implements AdviceRule {
   private static final String LOGINS = "postgresql.authentication.";
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
     // A running cluster has its own dynamic `pg_hba`.
     boolean areLinesKnown =
@@ -31,7 +31,7 @@ final class NoReplicationAccess implements AdviceRule {
             node -> HbaLines.of(node).flatMap(lines -> refusal(node, lines, settings)).stream())
         .findFirst()
         .map(advice ->
-            Diagnosis.of(advice)
+            RuleResult.of(advice)
                 .risking(
                     "After a failover, a node cannot follow the new primary",
                     true,

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -20,15 +20,15 @@ final class NoRewind implements AdviceRule {
   }
 
   /** The diagnosis of any reason for which the old primary is not rewound. */
-  static Diagnosis notRewound(Advice advice) {
-    return Diagnosis.of(advice)
+  static RuleResult notRewound(Advice advice) {
+    return RuleResult.of(advice)
         .predicting(Harm.NOT_RECOVERED, StandardFailure.LAGGING_REPLICATION)
         .explaining(
             finding -> finding.harm() == Harm.NOT_RECOVERED && finding.failure().waitsForLease());
   }
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     return notRewound(
             new Advice(
                 situation.presumably("the old primary cannot rejoin without `use_pg_rewind`"),

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Strict mode commits nothing without its standbys, and a failover leaves one standby fewer. */
 final class NoSpareStandby implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     long candidates = situation.synchronousCandidates();
     long needed = situation.neededStandbys();
     if (!situation.commitMode().isStrict() || situation.hasSpareStandby()) {
@@ -22,13 +22,13 @@ final class NoSpareStandby implements AdviceRule {
     // Patroni waits for fewer standbys than the count if it has no more, but for at least one.
     if (candidates > 1 && situation.has(Capability.PATRONI)) {
       return Optional.of(
-          Diagnosis.of(fewer(needed, candidates))
+          RuleResult.of(fewer(needed, candidates))
               .warning(
                   "When any standby fails, commits stall until the agent has noticed",
                   "`replica-loss` measures the stall, but does not count it as a harm"));
     }
     return Optional.of(
-        Diagnosis.of(candidates > 1 ? fewer(needed, candidates) : more(situation))
+        RuleResult.of(candidates > 1 ? fewer(needed, candidates) : more(situation))
             .predicting(Harm.NO_WRITES, StandardFailure.waitingForLease())
             .predicting(Harm.NO_WRITES, StandardFailure.REPLICA_LOSS));
   }

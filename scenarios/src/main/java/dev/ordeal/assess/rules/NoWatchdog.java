@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -14,7 +14,7 @@ final class NoWatchdog implements AdviceRule {
   static final String NO_DEVICE = "containers have no watchdog device";
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     Optional<Boolean> watchdog = situation.facts().watchdog();
     if (!situation.has(Capability.PATRONI)
         || !situation.has(Capability.REPLICA)
@@ -22,8 +22,8 @@ final class NoWatchdog implements AdviceRule {
       return Optional.empty();
     }
     // Not a setting to apply: without the device, `required` keeps every node from leading.
-    Diagnosis diagnosis =
-        Diagnosis.of(
+    RuleResult diagnosis =
+        RuleResult.of(
                 new Advice(
                     watchdog.isPresent()
                         ? "no watchdog stops the server"

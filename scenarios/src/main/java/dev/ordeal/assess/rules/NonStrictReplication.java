@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.CommitMode;
 import dev.ordeal.assess.failures.Harm;
@@ -16,13 +16,13 @@ import java.util.Optional;
  */
 final class NonStrictReplication implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     CommitMode mode = situation.commitMode();
     String cause = "without `synchronous_mode_strict`, a primary that has no standby commits alone";
     String price = "Nothing is committed while no standby is available.";
     // With one standby, the loss of either node would stop all writes.
-    Diagnosis diagnosis =
-        Diagnosis.of(
+    RuleResult diagnosis =
+        RuleResult.of(
             situation.synchronousCandidates() > 1
                 ? new Advice(
                     cause,

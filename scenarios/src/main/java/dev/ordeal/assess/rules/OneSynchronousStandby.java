@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -28,7 +28,7 @@ final class OneSynchronousStandby implements AdviceRule {
   }
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     boolean isSlow = situation.slowFailures().contains(StandardFailure.REPLICA_LOSS);
     // Otherwise the shorter `ttl` that a failover needs also ends this stall in time.
     boolean remains =
@@ -36,7 +36,7 @@ final class OneSynchronousStandby implements AdviceRule {
             .with(LongLease.settings(situation))
             .slowFailures()
             .contains(StandardFailure.REPLICA_LOSS);
-    return Diagnosis.of(advice(situation))
+    return RuleResult.of(advice(situation))
         .predicting(Harm.AT_RISK, StandardFailure.REPLICA_LOSS)
         .when(situation.isConfigurable() && situation.hasSpareStandby() && isSlow && remains);
   }

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -17,8 +17,8 @@ import java.util.Optional;
 /** Every running server passes a check of its port, and one without a check is always up. */
 final class PortChecks implements AdviceRule {
   /** The diagnosis of any reason for which replicas get writes. */
-  static Diagnosis misrouting(String cause) {
-    return Diagnosis.of(
+  static RuleResult misrouting(String cause) {
+    return RuleResult.of(
             new Advice(
                 cause,
                 "Check `GET /primary` on the port of the REST API, for every server.",
@@ -31,7 +31,7 @@ final class PortChecks implements AdviceRule {
   }
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     Optional<HaproxyServer> unchecked =
         situation.settings().servers().stream()
             .filter(

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.Setting;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 final class RewindWithoutHints implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     Optional<Boolean> checksums = situation.facts().dataChecksums();
     var advice =
         new Advice(
@@ -20,10 +20,10 @@ final class RewindWithoutHints implements AdviceRule {
             "Set `wal_log_hints: on`.",
             "More WAL, and a restart of each server.",
             Setting.dynamic("postgresql.parameters.wal_log_hints", "on"));
-    Diagnosis diagnosis =
+    RuleResult diagnosis =
         checksums.isPresent()
             ? NoRewind.notRewound(advice).predictingOnlyIf(!NoRewind.reinitializes(situation))
-            : Diagnosis.of(advice)
+            : RuleResult.of(advice)
                 .warning(
                     "Unless the cluster has data checksums, the old primary cannot rejoin",
                     "the files do not tell; add `--data-checksums`");

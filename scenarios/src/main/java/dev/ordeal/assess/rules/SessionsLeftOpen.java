@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -12,8 +12,8 @@ import java.util.Optional;
 /** By default HAProxy only stops sending new connections to a server that is down. */
 final class SessionsLeftOpen implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
-    return Diagnosis.of(
+  public Optional<RuleResult> diagnose(Situation situation) {
+    return RuleResult.of(
             new Advice(
                 "HAProxy keeps the sessions of a server that is down",
                 "Add `on-marked-down shutdown-sessions` to the servers for writes.",

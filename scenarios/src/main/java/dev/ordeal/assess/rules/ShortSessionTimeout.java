@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -24,7 +24,7 @@ final class ShortSessionTimeout implements AdviceRule {
   private static final String ADVISED = "30m";
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     boolean hasTunnel =
         situation.settings().writes().flatMap(each -> each.timeout("tunnel")).isPresent();
     List<String> names = hasTunnel ? List.of("tunnel") : List.of("client", "server");
@@ -33,7 +33,7 @@ final class ShortSessionTimeout implements AdviceRule {
         .map(proxy -> proxy.connections().idleTimeout())
         .filter(timeout -> timeout.compareTo(SHORT) < 0)
         .map(timeout ->
-            Diagnosis.of(
+            RuleResult.of(
                     new Advice(
                         "HAProxy closes a session that is silent for " + Quantity.text(timeout),
                         names.stream()

@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -21,7 +21,7 @@ final class ShortWalRetention implements AdviceRule {
   private static final String SLOT_LIMIT = "max_slot_wal_keep_size";
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
     if (!settings.isKnown("postgresql.use_slots")
         || !situation.has(Capability.REPLICA)
@@ -35,7 +35,7 @@ final class ShortWalRetention implements AdviceRule {
             .orElse(USUAL_KEEP_SIZE);
     Optional<Long> slotLimit = settings.megabytes(SLOT_LIMIT).filter(limit -> limit >= 0);
     if (situation.isOlderThan(4)) {
-      return Diagnosis.of(
+      return RuleResult.of(
               new Advice(
                   "Patroni before version 4 drops its slot at once, which leaves %d MB of WAL"
                       .formatted(kept),
@@ -82,10 +82,10 @@ final class ShortWalRetention implements AdviceRule {
         || situation.settings().dynamic("postgresql.recovery_conf.restore_command").isPresent();
   }
 
-  private static Optional<Diagnosis> diagnosis(long kept, Advice advice) {
+  private static Optional<RuleResult> diagnosis(long kept, Advice advice) {
     // Under load, even a running standby can fall that far behind.
-    Diagnosis diagnosis =
-        Diagnosis.of(advice)
+    RuleResult diagnosis =
+        RuleResult.of(advice)
             .explaining(finding -> finding.is(StandardFailure.LONG_REPLICA_OUTAGE, Harm.NO_WRITES));
     return (kept <= USUAL_KEEP_SIZE
             ? diagnosis.predicting(Harm.NOT_RECOVERED, StandardFailure.LONG_REPLICA_OUTAGE)

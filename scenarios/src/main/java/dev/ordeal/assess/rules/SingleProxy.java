@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -13,8 +13,8 @@ import java.util.Optional;
 /** Clients have no other way to the nodes than the one proxy. */
 final class SingleProxy implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
-    return Diagnosis.of(
+  public Optional<RuleResult> diagnose(Situation situation) {
+    return RuleResult.of(
             new Advice(
                 "all clients enter at one proxy",
                 "Run a second proxy, and give clients both hosts or a virtual address.",

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -15,7 +15,7 @@ import java.util.Optional;
 /** No leader can be elected without a majority of the store, which two members lose with one. */
 final class SingleStoreMember implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     String change =
         "Run three store members on separate machines, and let each node reach them all.";
     Optional<Integer> members = situation.facts().storeMembers();
@@ -25,7 +25,7 @@ final class SingleStoreMember implements AdviceRule {
           .filter(SingleStoreMember::hasOneAddress)
           .findFirst()
           .map(store ->
-              Diagnosis.of(
+              RuleResult.of(
                       new Advice(
                           "`%s` names only one address".formatted(store.section()),
                           change + " If you have three already, add `--store-members 3`.",
@@ -35,7 +35,7 @@ final class SingleStoreMember implements AdviceRule {
                           + " an agent cannot start while that member is down",
                       "the files do not tell the size of the store"));
     }
-    return Diagnosis.of(
+    return RuleResult.of(
             new Advice(
                 members.get() == 1
                     ? "the store has only one member"

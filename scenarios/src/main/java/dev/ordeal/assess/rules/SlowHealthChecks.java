@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -22,7 +22,7 @@ final class SlowHealthChecks implements AdviceRule {
   private static final double USUAL_FALL = 10;
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     Timings timings = situation.timings();
     boolean fallsLate =
         timings.fall() > USUAL_FALL && situation.objective().isExceededBy(timings.fall());
@@ -46,7 +46,7 @@ final class SlowHealthChecks implements AdviceRule {
           return !after.worstCase(bounded).equals(situation.worstCase(bounded));
         };
     return Optional.of(
-        Diagnosis.of(
+        RuleResult.of(
                 new Advice(
                     fallsLate
                         ? "HAProxy takes up to %s to give up the old primary"

@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
@@ -17,7 +17,7 @@ final class UnboundedSlots implements AdviceRule {
   private static final Duration LONG = Duration.ofDays(1);
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
     boolean hasSlots =
         situation.subject().files().stream()
@@ -31,7 +31,7 @@ final class UnboundedSlots implements AdviceRule {
             .flatMap(text -> Quantity.duration(text.matches("\\d+") ? text + "s" : text))
             .filter(time -> time.compareTo(LONG) >= 0)
             .isPresent();
-    return Diagnosis.of(
+    return RuleResult.of(
             new Advice(
                 "no `max_slot_wal_keep_size` limits the WAL that it keeps",
                 "Set `max_slot_wal_keep_size` to what the disk can spare.",

@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.UserFile;
 import java.util.List;
@@ -45,7 +45,7 @@ final class UnreachableNode implements AdviceRule {
   }
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
     return settings.nodes().stream()
         .filter(node -> hasSeveralHosts(settings) || isProbablyOverridden(node, settings))
@@ -56,7 +56,7 @@ final class UnreachableNode implements AdviceRule {
                     path -> "`%s` is a loopback address (%s)".formatted(path, node.position(path))))
         .findFirst()
         .map(cause ->
-            Diagnosis.of(new Advice(cause, "Use an address that the other hosts can reach.", ""))
+            RuleResult.of(new Advice(cause, "Use an address that the other hosts can reach.", ""))
                 .risking(
                     hasSeveralHosts(settings)
                         ? "The other nodes and the proxy cannot reach a node"

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.input.Setting;
@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 /** Without {@code fsync} or {@code full_page_writes}, a power loss can corrupt a node's data. */
 final class UnsafeDurability implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     List<String> off =
         Stream.of("fsync", "full_page_writes").filter(situation.settings()::isOff).toList();
     String names = String.join("` and `", off);
-    return Diagnosis.of(
+    return RuleResult.of(
             new Advice(
                 "`%s` %s off".formatted(names, off.size() == 1 ? "is" : "are"),
                 "Turn `%s` on. `pg_rewind` also needs `full_page_writes`.".formatted(names),

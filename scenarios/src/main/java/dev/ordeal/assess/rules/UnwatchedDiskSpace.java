@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -12,8 +12,8 @@ import java.util.Optional;
 /** Patroni keeps the leader key for as long as its server answers, even if it cannot write. */
 final class UnwatchedDiskSpace implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
-    return Diagnosis.of(
+  public Optional<RuleResult> diagnose(Situation situation) {
+    return RuleResult.of(
             new Advice(
                 "Patroni does not check whether its server can write",
                 "Alert on free disk space; no setting of Patroni changes this.",

@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Timings;
 import dev.ordeal.assess.input.Setting;
@@ -49,7 +49,7 @@ final class WatchdogMargin implements AdviceRule {
   }
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     Timings times = situation.timings();
     boolean isUsed = situation.facts().watchdog().orElse(false);
     if (!situation.has(Capability.PATRONI)) {
@@ -78,8 +78,8 @@ final class WatchdogMargin implements AdviceRule {
                     NoWatchdog.NO_DEVICE));
   }
 
-  private static Diagnosis diagnosis(String cause) {
-    return Diagnosis.of(
+  private static RuleResult diagnosis(String cause) {
+    return RuleResult.of(
         new Advice(
             cause,
             "Set `watchdog.safety_margin: %d`.".formatted(USUAL),

@@ -1,7 +1,7 @@
 package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -11,7 +11,7 @@ import java.util.Optional;
 /** The health check for writes asks the agents, but not for the primary alone. */
 final class WrongCheck implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     return situation
         .settings()
         .writes()

@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -35,8 +35,8 @@ final class WrongPort implements AdviceRule {
   }
 
   /** The diagnosis of any reason for which clients cannot reach some primary. */
-  static Diagnosis unreachable(Advice advice) {
-    return Diagnosis.of(advice)
+  static RuleResult unreachable(Advice advice) {
+    return RuleResult.of(advice)
         .predicting(Harm.NO_WRITES, StandardFailure.waitingForLease())
         .predicting(Harm.NO_WRITES, StandardFailure.SWITCHOVER, StandardFailure.SERVER_CRASH)
         .explaining(finding ->
@@ -44,7 +44,7 @@ final class WrongPort implements AdviceRule {
   }
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     List<Advice> all =
         mistakes(situation).stream().flatMap(each -> advice(each, situation).stream()).toList();
     Map<String, Advice> byChange = new LinkedHashMap<>();

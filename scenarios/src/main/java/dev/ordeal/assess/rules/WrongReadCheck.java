@@ -2,7 +2,7 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.UserFile;
 import dev.ordeal.environment.configuration.HaproxyCheck;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The section for reads has a health check that no replica passes. */
 final class WrongReadCheck implements AdviceRule {
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     return UserFile.ofKind(situation.subject().files(), UserFile.Kind.HAPROXY).stream()
         .map(file -> HaproxyFile.read(file.path().toString(), file.text(), new Problems()))
         .flatMap(
@@ -22,7 +22,7 @@ final class WrongReadCheck implements AdviceRule {
         .filter(section -> HaproxyCheck.of(section).asksForPrimary())
         .findFirst()
         .map(section ->
-            Diagnosis.of(
+            RuleResult.of(
                     new Advice(
                         "only the primary passes the check of `%s` (%s)"
                             .formatted(section.name(), section.position()),

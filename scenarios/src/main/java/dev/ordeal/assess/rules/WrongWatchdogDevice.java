@@ -3,7 +3,7 @@ package dev.ordeal.assess.rules;
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
-import dev.ordeal.assess.advice.Diagnosis;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.promises.Capability;
 import java.util.Optional;
@@ -13,7 +13,7 @@ final class WrongWatchdogDevice implements AdviceRule {
   private static final String KEY = "watchdog.device";
 
   @Override
-  public Optional<Diagnosis> diagnose(Situation situation) {
+  public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
     return settings.nodes().stream()
         .filter(_ -> situation.has(Capability.PATRONI) && situation.facts().watchdog().orElse(true))
@@ -24,7 +24,7 @@ final class WrongWatchdogDevice implements AdviceRule {
                 .isPresent())
         .findFirst()
         .map(node ->
-            Diagnosis.of(
+            RuleResult.of(
                     new Advice(
                         "`%s` (%s) is not the name of a watchdog device"
                             .formatted(settings.local(node, KEY).orElseThrow(), node.position(KEY)),

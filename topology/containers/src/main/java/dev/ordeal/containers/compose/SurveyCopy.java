@@ -16,7 +16,7 @@ import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.Replication;
 import dev.ordeal.environment.plan.StoragePlan;
 import dev.ordeal.environment.plan.StorePlan;
-import dev.ordeal.environment.plan.StoreTimers;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.live.discovery.ServiceState;
 import dev.ordeal.live.discovery.SurveyedServices;
 import dev.ordeal.live.inspection.RunningService;
@@ -73,7 +73,7 @@ public final class SurveyCopy implements AutoCloseable {
             "survey",
             List.of(),
             new Replication(Replication.Mode.ASYNCHRONOUS, 0, 0),
-            new StorePlan(List.of(), new StoreTimers.Etcd(Duration.ZERO, Duration.ZERO, false)),
+            StorePlan.usual(StoreKind.DEFAULT, 0),
             new ClientRoute.Direct(),
             AgentPlan.usual(AgentPlan.Kind.OTHER),
             new TreeMap<>(),

@@ -7,7 +7,7 @@ public final class PatroniKeys {
   /** Keys that only a local file has, besides {@link #STORES}. */
   static final Set<String> LOCAL = Set.of("scope", "name", "namespace", "restapi", "bootstrap");
 
-  static final Set<String> STORES =
+  public static final Set<String> STORES =
       Set.of("etcd", "etcd3", "consul", "zookeeper", "exhibitor", "kubernetes", "raft");
   static final Set<String> REPLACED =
       Set.of("scope", "name", "namespace", "restapi", "ctl", "log", "citus");

@@ -14,18 +14,18 @@ import java.util.stream.Stream;
  * @param predicted the harms that follow from the settings
  * @param explains which other harms it can cause
  */
-public record Diagnosis(
+public record RuleResult(
     Advice advice, List<Finding> predicted, Predicate<Finding> explains, Optional<Risk> risk) {
-  public static Diagnosis of(Advice advice) {
-    return new Diagnosis(advice, List.of(), _ -> false, Optional.empty());
+  public static RuleResult of(Advice advice) {
+    return new RuleResult(advice, List.of(), _ -> false, Optional.empty());
   }
 
-  public Diagnosis predicting(Harm harm, StandardFailure... failures) {
+  public RuleResult predicting(Harm harm, StandardFailure... failures) {
     return predicting(harm, List.of(failures));
   }
 
-  public Diagnosis predicting(Harm harm, List<StandardFailure> failures) {
-    return new Diagnosis(
+  public RuleResult predicting(Harm harm, List<StandardFailure> failures) {
+    return new RuleResult(
         advice,
         Stream.concat(predicted.stream(), failures.stream().map(each -> new Finding(each, harm)))
             .toList(),
@@ -34,29 +34,29 @@ public record Diagnosis(
   }
 
   /** Withdraws the predictions unless {@code isCertain}; runs can still show the harms. */
-  public Diagnosis predictingOnlyIf(boolean isCertain) {
+  public RuleResult predictingOnlyIf(boolean isCertain) {
     return isCertain
         ? this
-        : new Diagnosis(advice, List.of(), explains.or(predicted::contains), risk);
+        : new RuleResult(advice, List.of(), explains.or(predicted::contains), risk);
   }
 
-  public Diagnosis explaining(Predicate<Finding> further) {
-    return new Diagnosis(advice, predicted, explains.or(further), risk);
+  public RuleResult explaining(Predicate<Finding> further) {
+    return new RuleResult(advice, predicted, explains.or(further), risk);
   }
 
   /** With a risk that does not decide the verdict. */
-  public Diagnosis warning(String consequence, String whyUntested) {
+  public RuleResult warning(String consequence, String whyUntested) {
     return risking(consequence, false, whyUntested);
   }
 
   /** See {@link Risk}. */
-  public Diagnosis risking(String consequence, boolean isMiss, String whyUntested) {
-    return new Diagnosis(
+  public RuleResult risking(String consequence, boolean isMiss, String whyUntested) {
+    return new RuleResult(
         advice, predicted, explains, Optional.of(new Risk(consequence, isMiss, whyUntested)));
   }
 
   /** This diagnosis if the cluster has the weakness. */
-  public Optional<Diagnosis> when(boolean applies) {
+  public Optional<RuleResult> when(boolean applies) {
     return applies ? Optional.of(this) : Optional.empty();
   }
 }

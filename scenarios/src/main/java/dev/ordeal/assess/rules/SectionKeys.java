@@ -8,10 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The keys that Patroni reads in the sections that decide a failover. */
-final class KnownKeys {
+final class SectionKeys {
   /** Those of the dynamic configuration, without {@code postgresql}. */
   static final List<String> DYNAMIC =
       Stream.of(PatroniKeys.TRANSLATED, PatroniKeys.PASSED_ON, Set.of("pause", "standby_cluster"))
@@ -30,8 +31,7 @@ final class KnownKeys {
               + " full_page_writes");
 
   private static final String LOCAL =
-      "scope name namespace restapi bootstrap postgresql watchdog tags log ctl citus etcd etcd3"
-          + " consul zookeeper exhibitor kubernetes raft thread_pool_size thread_stack_size";
+      "scope name namespace restapi bootstrap postgresql watchdog tags log ctl citus thread_pool_size thread_stack_size " + String.join(" ", new TreeSet<>(PatroniKeys.STORES));
   private static final String POSTGRESQL =
       "authentication basebackup before_stop bin_dir bin_name callbacks config_base_name config_dir"
           + " connect_address create_replica_method create_replica_methods custom_conf data_dir"
@@ -42,7 +42,7 @@ final class KnownKeys {
       "nofailover failover_priority nosync sync_priority noloadbalance clonefrom replicatefrom"
           + " nostream";
 
-  private KnownKeys() {}
+  private SectionKeys() {}
 
   /** By the path of their section, which is blank for the top of {@code file}. */
   static SequencedMap<String, List<String>> of(PatroniFile file) {
