@@ -50,7 +50,7 @@ build() {
   echo "ordeal: built in $((SECONDS - started)) s" >&2
 }
 
-# Runs one simulated scenario to record the JVM's startup cache. The cache is valid only for the same JVM and
+# Runs a review and a simulated scenario to record the JVM's startup cache. It is valid only for the same JVM and
 # jars; without it, startup is merely slower. Method profiles are not recorded, because profiles from a single
 # run make long simulations 25 % slower.
 rehearse() {
@@ -60,6 +60,6 @@ rehearse() {
   runs=$(mktemp -d)
   choose_options nothing rehearse
   "$jdk/bin/java" "${options[@]}" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:AOTCacheOutput="$cache" \
-    dev.ordeal.cli.Ordeal run "$home/scenarios/library/server-crashes.yaml" --world simulated --runs "$runs"
+    dev.ordeal.cli.Rehearsal "$home" "$runs"
   rm -rf "$runs"
 }
