@@ -23,8 +23,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * The key that signs certificates: a file of the user's, with the public key next to it. The
- * private file holds the public key too, since Java cannot compute it from the private one.
+ * The Ed25519 key that signs the certificates of test results: a file of the user's, with the
+ * public key next to it. The private file holds the public key too, since Java cannot compute it
+ * from the private one.
  */
 public final class SigningKey {
   private static final Set<PosixFilePermission> OWNER =

@@ -86,8 +86,8 @@ public record AssessmentSummary(Assessment assessment) {
       return "Objective (%s) missed in %d of %s".formatted(objective.text(), missed, failures);
     }
     return assessment.outcome() == Outcome.FAIL
-        ? "Objective (%s) missed by the settings, although no run of %s failed"
-            .formatted(objective.text(), failures)
+        ? "Objective (%s) missed by the settings, although no run failed"
+            .formatted(objective.text())
         : "Objective (%s) met in %s%s".formatted(objective.text(), failures, caveat());
   }
 

@@ -27,7 +27,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Converts the finished trials of a certification into the records that are stored.
+ * Builds the stored record of each finished trial of a certification, with its outcome and whether
+ * its evidence is kept.
  *
  * @param folder the folder of the certification
  */

@@ -95,6 +95,26 @@ class AssessReviewTest {
                 + " --set synchronous_mode_strict=true");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"patroni | ''", "reference | 'versions: { patroni: 3.3.2 }'"})
+  void an_imported_file_gets_quorum_mode_only_if_its_environment_allows_for_it(
+      String agent, String versions) throws IOException {
+    PlantedWeakness.ASYNCHRONOUS_REPLICATION.writeInto(folder);
+    Path file =
+        Files.writeString(
+            folder.resolve("shop.yaml"),
+            "agent: { kind: %s, configuration-file: patroni.yml }\n%s".formatted(agent, versions));
+
+    assertThat(
+            result(review(List.of(file.toString()), "--only=switchover", "--rpo=0"))
+                .change()
+                .orElseThrow()
+                .command())
+        .contains("synchronous_mode=true");
+  }
+
   @Test
   void patroni_3_reads_quorum_mode_as_asynchronous() throws IOException {
     var called = review(PlantedWeakness.writeSound(folder), "--rpo=0", "--patroni-version=3.3.2");

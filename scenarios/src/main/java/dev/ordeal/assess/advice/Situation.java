@@ -55,16 +55,22 @@ public record Situation(
 
   /** Whether the agent is known to lack what Patroni has since a major version. */
   public boolean isOlderThan(int major) {
-    return has(Capability.PATRONI) && majorVersion().filter(own -> own < major).isPresent();
+    return majorVersion().filter(own -> own < major).isPresent();
   }
 
   /** Whether the agent is known to have it. */
   public boolean isAtLeast(int major) {
-    return !has(Capability.PATRONI) || majorVersion().filter(own -> own >= major).isPresent();
+    return majorVersion().map(own -> own >= major).orElse(!has(Capability.PATRONI));
   }
 
+  /** An environment runs Ordeal's version by default, which says nothing about an imported file. */
   private Optional<Integer> majorVersion() {
-    return facts().patroniVersion().map(text -> Integer.valueOf(text.replaceFirst("\\..*", "")));
+    boolean imports =
+        !subject.isDerived()
+            && has(Capability.MANAGED_SETTINGS)
+            && subject.files().stream().anyMatch(file -> file.patroni().isPresent());
+    return (imports ? plan().images().versions().patroni() : facts().patroniVersion())
+        .map(text -> Integer.valueOf(text.replaceFirst("\\..*", "")));
   }
 
   /** As a run has observed them, or else as the files have them. */

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A voter's suspicion that the leader has failed. It opens a ballot after half of the timeout, so
- * that a leader which is alive has the other half to close it.
+ * In fast failover, a synchronous standby's suspicion that the silent leader has failed. It opens a
+ * ballot after half of the timeout, so that a leader which is alive has the other half to close it.
  *
  * @param since when the leader's server fell silent
  */

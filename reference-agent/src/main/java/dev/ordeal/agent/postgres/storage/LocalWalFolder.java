@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files in {@code pg_wal}.
+ * Reads and changes the timeline history files in {@code pg_wal}, removes partial segments, and
+ * finds the end of the WAL.
  *
  * @param folder {@code pg_wal}
  */

@@ -28,7 +28,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The only way by which a fault or an operation reaches a cluster that already runs. */
+/**
+ * Injects faults and requests switchovers on a user's running cluster, if the user allows them and
+ * the cluster is healthy. Nothing else disturbs such a cluster.
+ */
 final class DrillFaults implements Faults, Operations {
   private static final Duration PROBE_LIMIT = Duration.ofMillis(500);
 
