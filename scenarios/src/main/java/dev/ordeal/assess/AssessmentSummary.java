@@ -110,12 +110,19 @@ public record AssessmentSummary(Assessment assessment) {
   }
 
   private String weaknesses() {
-    int found = assessment.weaknesses().size();
-    return found == 0 ? "No weakness" : counted(found, "weakness", "weaknesses");
+    long found =
+        assessment.weaknesses().stream()
+            .filter(each -> each.misses(assessment.objective()))
+            .count();
+    long warnings = assessment.weaknesses().size() - found;
+    return (found == 0 ? "No weakness" : counted(found, "weakness", "weaknesses"))
+        + (warnings == 0
+            ? ""
+            : (found == 0 ? " but " : " and ") + counted(warnings, "warning", "warnings"));
   }
 
   private String caveat() {
-    return assessment.weaknesses().isEmpty() ? "" : ", but with weaknesses";
+    return assessment.weaknesses().isEmpty() ? "" : ", but with warnings";
   }
 
   private static String counted(long number, String one, String several) {

@@ -365,9 +365,7 @@ public final class Assessor {
         fingerprint,
         finished,
         new Assessment.Tested(
-            cluster,
-            subject.assumptions(),
-            Stream.concat(subject.notes().stream(), unapplied).toList()),
+            cluster, assumptions(), Stream.concat(subject.notes().stream(), unapplied).toList()),
         request.objective(),
         asIs.sets.size(),
         List.copyOf(results),
@@ -383,6 +381,13 @@ public final class Assessor {
                 review.advisedForecasts())),
         change,
         Optional.of(series));
+  }
+
+  private List<String> assumptions() {
+    return !subject.plan().offers(Capability.REFERENCE_AGENT)
+            || situation.settings().nodes().isEmpty()
+        ? subject.assumptions()
+        : List.of("your nodes run the reference agent; Patroni may not accept the advice");
   }
 
   private Assessment save(boolean finished) {

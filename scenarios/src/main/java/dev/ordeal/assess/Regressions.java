@@ -26,8 +26,9 @@ public record Regressions(List<String> found, List<String> unknown) {
     var all = new Regressions(new ArrayList<>(), new ArrayList<>());
     all.compareReviews(baseline, now);
     if (now.isReviewOnly()) {
-      if (now.outcome() == Outcome.INCONCLUSIVE) {
-        all.unknown.add("the review is inconclusive");
+      if (!now.review().orElseThrow().isComplete()
+          || !baseline.unknown().containsAll(now.unknown())) {
+        all.unknown.add("the review depends on settings whose effect is unknown");
       }
       return all;
     }
@@ -97,6 +98,7 @@ public record Regressions(List<String> found, List<String> unknown) {
   private static boolean isPredictedInBoth(Weakness weakness, Assessment baseline, Assessment now) {
     return Finding.predictedBy(now.forecasts()).stream()
         .filter(weakness.findings()::contains)
+        .filter(each -> !Finding.predictedBy(baseline.forecasts()).contains(each))
         .anyMatch(each ->
             each.failure().isTargeted()
                 || baseline.forecasts().stream()

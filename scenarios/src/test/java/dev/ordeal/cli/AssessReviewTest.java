@@ -6,6 +6,7 @@ import dev.ordeal.assess.Assessment;
 import dev.ordeal.assess.PlantedWeakness;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.Weakness;
+import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.assess.rules.Rules;
 import dev.ordeal.environment.configuration.PatroniTimes;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code assess --plan}, which starts nothing. */
 class AssessReviewTest {
@@ -116,6 +118,44 @@ class AssessReviewTest {
   }
 
   @Test
+  void the_patch_for_two_nodes_promises_no_rpo_and_is_no_regression() throws Exception {
+    List<String> files =
+        PlantedWeakness.writeSound(
+            folder,
+            "    synchronous_mode: quorum\n    synchronous_mode_strict: true\n",
+            "",
+            "    server db3 198.18.0.13:5432 check port 8008\n",
+            "",
+            ",198.18.0.22:2379,198.18.0.23:2379",
+            "");
+    var before = review(files, "--rpo=0");
+    assertThat(result(before).review().orElseThrow().advised().getLast().harms())
+        .containsExactly(Harm.LOST_WRITES);
+    Path baseline = Files.writeString(folder.resolve("before.json"), before.output());
+    assertThat(
+            new ProcessBuilder("sh", "-c", result(before).change().orElseThrow().apply())
+                .start()
+                .waitFor())
+        .isZero();
+
+    assertThat(review(files, "--rpo=0", "--baseline=" + baseline).exitCode()).isZero();
+    assertThat(review(files, "--rpo=0", "--baseline=" + folder + "/missing.json").exitCode())
+        .isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"*", "!"})
+  void a_password_that_yaml_takes_for_syntax_is_not_printed(String first) throws IOException {
+    var called =
+        review(
+            PlantedWeakness.writeSound(
+                folder, "password: made-up-for-assess", "password: " + first + "made-up"));
+
+    assertThat(called.exitCode()).isEqualTo(2);
+    assertThat(called.error()).contains("quot").doesNotContain("made-up");
+  }
+
+  @Test
   void patroni_3_reads_quorum_mode_as_asynchronous() throws IOException {
     var called = review(PlantedWeakness.writeSound(folder), "--rpo=0", "--patroni-version=3.3.2");
 
@@ -136,7 +176,7 @@ class AssessReviewTest {
     var called = review(files, "--rpo=0");
 
     assertThat(called.exitCode()).isOne();
-    assertThat(called.error()).contains("Add a second synchronous standby, and only then");
+    assertThat(called.error()).contains("needs a third node");
     assertThat(result(called).change()).isEmpty();
   }
 

@@ -9,6 +9,7 @@ import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.promises.Capability;
+import java.util.List;
 import java.util.Optional;
 
 /** A lagging replica is promoted without the last commits. */
@@ -30,6 +31,12 @@ final class AsynchronousReplication implements AdviceRule {
                         : "If that standby fails, commits stall for up to `ttl`."),
                 Setting.dynamic("synchronous_mode", quorum ? "quorum" : "true")))
         .predicting(Harm.LOST_WRITES, StandardFailure.LAGGING_REPLICATION)
+        // Without a second standby, the advice cannot include strict mode, and so leaves this harm.
+        .predicting(
+            Harm.LOST_WRITES,
+            situation.objective().rpo().isPresent() && situation.synchronousCandidates() < 2
+                ? List.of(StandardFailure.LONE_PRIMARY)
+                : List.of())
         .explaining(finding -> finding.harm() == Harm.LOST_WRITES)
         .when(
             situation.isConfigurable()

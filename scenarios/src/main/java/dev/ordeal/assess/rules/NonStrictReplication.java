@@ -31,7 +31,7 @@ final class NonStrictReplication implements AdviceRule {
                     Setting.dynamic("synchronous_mode_strict", true))
                 : new Advice(
                     cause,
-                    "Add a second synchronous standby, and only then set `synchronous_mode_strict: true`.",
+                    "The RPO therefore needs a third node that can be synchronous, and only then `synchronous_mode_strict: true`; the patch has neither.",
                     price));
     // An environment file does not tell whether an observed quorum mode is strict.
     boolean isKnown = !mode.isQuorum() || situation.settings().isKnown("synchronous_mode_strict");

@@ -168,6 +168,10 @@ public final class AssessCommand extends Subcommand {
         printer.printSubject(review);
         return report(review, earlier, folder, printer);
       }
+      if (request.simulated() && subject.get().isDerived()) {
+        throw invalidInput(
+            "--world: Patroni cannot be simulated; use --plan, or see docs/assessing.md for the reference agent");
+      }
       if (assessor.sets().isEmpty()) {
         throw invalidInput(
             paths.getFirst()
@@ -209,6 +213,15 @@ public final class AssessCommand extends Subcommand {
   }
 
   private Optional<Assessment> baseline() {
+    if (baseline != null
+        && !Files.exists(
+            Files.isDirectory(baseline) ? baseline.resolve(Assessment.FILE) : baseline)) {
+      errors.add(
+          "--baseline: there is no file "
+              + baseline
+              + "; name the assessment.json of an earlier result");
+      return Optional.empty();
+    }
     try {
       return Optional.ofNullable(baseline).map(Assessment::read);
     } catch (UnreadableEvidence e) {
@@ -259,7 +272,7 @@ public final class AssessCommand extends Subcommand {
     if (!options.usesContainers()) {
       throw invalidInput(
           paths.getFirst()
-              + ": a Compose project is read by starting it; remove --plan and --world, or name its patroni.yml and haproxy.cfg");
+              + ": this stands for a Compose project, which is read by starting it; name patroni.yml and haproxy.cfg, or remove --plan and --world");
     }
     Path file = folder.resolve(Subject.FILE);
     String draft;

@@ -138,10 +138,11 @@ final class NodeReader {
   private LocatedNode resolveAlias(Anchor anchor, Position position, int depth) {
     LocatedNode node = anchors.get(anchor);
     if (node == null) {
+      // The name may be the rest of a password.
       addFatal(
           position,
-          "the alias `*" + anchor + "` has no anchor",
-          "put `&" + anchor + "` on a value that ends before the alias");
+          "this alias has no anchor",
+          "put `&NAME` on an earlier value, or quotes around a value that begins with `*`");
       return new LocatedNode.Scalar(position, "", true);
     }
     return expand(node, position, depth);
@@ -177,10 +178,10 @@ final class NodeReader {
   /** YAML takes a plain scalar that begins with `!` for a tag, which would lose the value. */
   private void refuseTag(Optional<String> tag, Position position) {
     tag.filter(name -> !name.startsWith(STANDARD_TAGS) && !name.equals("!"))
-        .ifPresent(name ->
+        .ifPresent(_ ->
             addFatal(
                 position,
-                "`" + name + "` is a YAML tag, which is not supported",
+                "this is a YAML tag, which is not supported",
                 "put quotes around a value that begins with `!`"));
   }
 }

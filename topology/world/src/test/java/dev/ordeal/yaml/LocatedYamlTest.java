@@ -63,7 +63,7 @@ class LocatedYamlTest {
   void an_alias_without_its_anchor_is_refused_and_so_is_one_within_it() {
     assertThat(problemsOf("a: *x"))
         .containsExactly(
-            "f:1:4: the alias `*x` has no anchor; put `&x` on a value that ends before the alias");
+            "f:1:4: this alias has no anchor; put `&NAME` on an earlier value, or quotes around a value that begins with `*`");
     assertThat(problemsOf("a: &x [*x]")).hasSize(1).first().asString().startsWith("f:1:8");
   }
 
@@ -106,7 +106,7 @@ class LocatedYamlTest {
   void a_tag_is_refused_since_its_value_would_be_lost() {
     assertThat(problemsOf("password: !secret"))
         .containsExactly(
-            "f:1:11: `!secret` is a YAML tag, which is not supported; put quotes around a value"
+            "f:1:11: this is a YAML tag, which is not supported; put quotes around a value"
                 + " that begins with `!`");
     assertThat(json("a: !!str 5")).isEqualTo("{\"a\": 5}");
   }
