@@ -2,8 +2,8 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.RuleResult;
+import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -40,26 +40,20 @@ final class LowConnectionLimit implements AdviceRule {
         .subject()
         .connectionLimit()
         .filter(limit -> limit < Integer.parseInt(advised))
-        .map(limit -> {
-          RuleResult result =
-              RuleResult.of(
-                      new Advice(
-                          "clients that keep trying the silent primary use up a `maxconn` of %d, and HAProxy 3.0.11 does not free their sessions"
-                              .formatted(limit),
-                          "Raise `maxconn` to %s.".formatted(advised),
-                          "HAProxy may need more memory and file descriptors. To protect `max_connections`, give each server a `maxconn` of its own.",
-                          Setting.CONNECTION_LIMIT))
-                  .explaining(finding -> wasFull(finding, limit, situation));
-          double attempts = ATTEMPTS_PER_SECOND * secondsOfConnecting(situation);
-          // Half of that rate is little for any application.
-          return limit <= attempts / 2
-              ? result.predicting(Harm.NO_WRITES, SILENT_PRIMARY)
-              : limit <= attempts
-                  ? result.warning(
-                      "If clients open 9 connections a second, a failover can take longer than its worst case, or never end",
-                      "Ordeal does not know your clients and your release of HAProxy, but a run shows it for its own")
-                  : result;
-        });
+        .map(limit ->
+            RuleResult.of(
+                    new Advice(
+                        "clients that try the silent primary 9 times a second use up a `maxconn` of %d in HAProxy 3.0.11, which does not free such sessions"
+                            .formatted(limit),
+                        "Raise `maxconn` to %s.".formatted(advised),
+                        "HAProxy may need more memory and file descriptors. To protect `max_connections`, give each server a `maxconn` of its own.",
+                        Setting.CONNECTION_LIMIT))
+                .predicting(
+                    Harm.NO_WRITES,
+                    limit <= ATTEMPTS_PER_SECOND * secondsOfConnecting(situation)
+                        ? SILENT_PRIMARY
+                        : List.of())
+                .explaining(finding -> wasFull(finding, limit, situation)));
   }
 
   /** The time whose attempts are still connecting when the primary is marked down and they leak. */
