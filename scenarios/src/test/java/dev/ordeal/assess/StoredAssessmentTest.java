@@ -36,6 +36,16 @@ class StoredAssessmentTest {
   }
 
   @Test
+  void the_third_format_has_the_review_the_change_and_earlier_assessments() throws Exception {
+    Path file = Path.of(Objects.requireNonNull(getClass().getResource("/formats/assessment-3/" + Assessment.FILE)).toURI());
+    Assessment read = Assessment.read(file);
+    assertThat(read.json()).isEqualTo(Files.readString(file).strip());
+    assertThat(read.forecasts().getFirst().worstCase()).hasValue(49.0);
+    assertThat(read.change().orElseThrow().command()).contains("failsafe_mode=true");
+    assertThat(read.series().orElseThrow().earlier()).hasSize(1);
+  }
+
+  @Test
   void a_gap_that_only_a_remark_states_is_read(@TempDir Path folder) throws Exception {
     Path file =
         Path.of(

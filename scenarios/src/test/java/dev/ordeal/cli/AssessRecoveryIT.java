@@ -3,7 +3,7 @@ package dev.ordeal.cli;
 import dev.ordeal.assess.PlantedWeakness;
 import java.util.stream.Stream;
 
-class AssessRecoveryIT extends AssessIT {
+class AssessRecoveryIT extends RuleProofs {
   static Stream<PlantedWeakness> weaknesses() {
     return provable(name -> name.matches(OF_RECOVERY));
   }

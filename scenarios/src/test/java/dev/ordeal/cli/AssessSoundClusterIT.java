@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The cluster into which {@link AssessIT} plants its weaknesses has none. */
+/** The cluster into which {@link RuleProofs} plants its weaknesses has none. */
 @Tag("container")
 @Tag("full")
 @Tag("alone")
@@ -21,7 +21,7 @@ class AssessSoundClusterIT {
   void it_meets_its_objective_and_no_outage_exceeds_its_worst_case(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
     var called =
-        AssessIT.assess(
+        RuleProofs.assess(
             folder, PlantedWeakness.writeSound(folder), List.of("--rto=45s", "--rpo=0"));
     Assessment result = AssessCommandTest.result(called);
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("container")
 @Tag("full")
 @Tag("alone")
-abstract class AssessIT {
+abstract class RuleProofs {
   static final String OF_REPLICATION =
       "(.*REPLICATION|.*STANDBY|LOCAL_COMMITS|LOW_LAG.*|NO_CANDIDATE|MISSPELT.*)";
   static final String OF_RECOVERY =
