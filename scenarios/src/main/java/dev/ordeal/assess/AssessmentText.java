@@ -56,7 +56,8 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
           if (!change.command().isEmpty()) {
             steps.add(
                 new Step(
-                    "A running cluster takes its dynamic settings not from files, but from this command:",
+                    "A running cluster takes its dynamic settings not from files, but from this"
+                        + " command:",
                     change.command()));
           }
           change
@@ -92,7 +93,8 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
             lines.add(
                 String.format(
                     Locale.ROOT,
-                    "A commit took %.1f ms before and %.1f ms with the advice, without real disks and networks.",
+                    "A commit took %.1f ms before and %.1f ms with the advice, without real disks"
+                        + " and networks.",
                     times.before * 1e3,
                     times.after * 1e3)));
     return lines;

@@ -2,9 +2,9 @@ package dev.ordeal.assess;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Risk;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.Forecast;

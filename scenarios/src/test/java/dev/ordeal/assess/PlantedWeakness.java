@@ -108,7 +108,10 @@ public enum PlantedWeakness {
   private static final List<String> SOUND =
       List.of(
           "    synchronous_mode: quorum\n",
-          "    primary_start_timeout: 20\n    primary_stop_timeout: 20\n    synchronous_mode: quorum\n    synchronous_mode_strict: true\n",
+          "    primary_start_timeout: 20\n"
+              + "    primary_stop_timeout: 20\n"
+              + "    synchronous_mode: quorum\n"
+              + "    synchronous_mode_strict: true\n",
           "\npostgresql:\n",
           """
 

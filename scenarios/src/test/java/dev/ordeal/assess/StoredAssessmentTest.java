@@ -37,7 +37,11 @@ class StoredAssessmentTest {
 
   @Test
   void the_third_format_has_the_review_the_change_and_earlier_assessments() throws Exception {
-    Path file = Path.of(Objects.requireNonNull(getClass().getResource("/formats/assessment-3/" + Assessment.FILE)).toURI());
+    Path file =
+        Path.of(
+            Objects.requireNonNull(
+                    getClass().getResource("/formats/assessment-3/" + Assessment.FILE))
+                .toURI());
     Assessment read = Assessment.read(file);
     assertThat(read.json()).isEqualTo(Files.readString(file).strip());
     assertThat(read.forecasts().getFirst().worstCase()).hasValue(49.0);

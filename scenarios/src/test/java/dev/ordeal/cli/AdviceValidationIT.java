@@ -65,7 +65,8 @@ class AdviceValidationIT {
             + validation("before", before)
             + validation("after", after)
             + validation("invalid", after.replaceFirst("ttl: \\d+", "ttl: 5"))
-            + "diff /tmp/before /tmp/after || true\ndiff /tmp/before /tmp/invalid | grep -c bootstrap.dcs.ttl";
+            + "diff /tmp/before /tmp/after || true\n"
+            + "diff /tmp/before /tmp/invalid | grep -c bootstrap.dcs.ttl";
     Path scenario =
         Files.writeString(
             folder.resolve("validation.yaml"),

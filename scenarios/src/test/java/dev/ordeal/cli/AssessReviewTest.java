@@ -158,8 +158,17 @@ class AssessReviewTest {
   /** In containers, writes did not resume with these common settings. */
   @ParameterizedTest
   @CsvSource({"100, 1", "200, 0"})
-  void a_maxconn_that_the_clients_of_a_run_use_up_is_a_miss(int limit, int exitCode) throws IOException {
-    List<String> files = PlantedWeakness.writeSound(folder, "defaults\n", "global\n maxconn " + limit + "\ndefaults\n", "connect 2s", "connect 4s", "inter 1s", "inter 3s");
+  void a_maxconn_that_the_clients_of_a_run_use_up_is_a_miss(int limit, int exitCode)
+      throws IOException {
+    List<String> files =
+        PlantedWeakness.writeSound(
+            folder,
+            "defaults\n",
+            "global\n maxconn " + limit + "\ndefaults\n",
+            "connect 2s",
+            "connect 4s",
+            "inter 1s",
+            "inter 3s");
 
     assertThat(review(files, "--rto=45s").exitCode()).isEqualTo(exitCode);
   }

@@ -148,7 +148,8 @@ final class DerivedEnvironment {
     assumptions.add(
         section.isEmpty()
             ? kind
-                + " with its default timers, since the files name none of etcd, ZooKeeper and Consul"
+                + " with its default timers, since the files name none of etcd, ZooKeeper and"
+                + " Consul"
             : kind + " has its default timers; an environment file can set others");
     if (facts.storeMembers().isEmpty()) {
       assumptions.add(

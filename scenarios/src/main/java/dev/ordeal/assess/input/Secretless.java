@@ -42,7 +42,8 @@ final class Secretless {
       List.of(
           Pattern.compile("( (?:agent-send|body|body-lf|hdr \\S+) )" + HaproxyEdit.WORD),
           Pattern.compile(
-              "(?i)((?:authorization|token|key|secret|cookie):(?:\\\\? )++).*?(?=\\\\[rn]|[\"']|$)"),
+              "(?i)((?:authorization|token|key|secret|cookie):(?:\\\\?"
+                  + " )++).*?(?=\\\\[rn]|[\"']|$)"),
           Pattern.compile("(?i)((?:passw\\w*|token|secret|key)=)[^\\s&\"'\\\\]+"));
 
   private Secretless() {}

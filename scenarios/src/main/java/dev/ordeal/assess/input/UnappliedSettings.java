@@ -190,13 +190,15 @@ final class UnappliedSettings {
           UnappliedSetting.WATCHDOG,
           facts.watchdog().isPresent()
               ? "containers have no watchdog device"
-              : "Patroni uses a device if there is one, and containers have none; if your nodes have none either, pass --watchdog no",
+              : "Patroni uses a device if there is one, and containers have none; if your nodes"
+                  + " have none either, pass --watchdog no",
           List.of(FROZEN_AGENT));
     }
     if (facts.dataChecksums().isEmpty() && !plan.logsHints()) {
       add(
           "data checksums",
-          "pg_rewind needs them without wal_log_hints, and the files do not tell; state it with --data-checksums",
+          "pg_rewind needs them without wal_log_hints, and the files do not tell; state it with"
+              + " --data-checksums",
           PROMOTING);
     }
     facts

@@ -24,7 +24,8 @@ final class DelayedCandidate implements AdviceRule {
                     new Advice(
                         "%s has `recovery_min_apply_delay`, but can be promoted"
                             .formatted(node.path()),
-                        "Remove the delay or, if enough other nodes remain, give that node the tags `nofailover` and `nosync`.",
+                        "Remove the delay or, if enough other nodes remain, give that node the tags"
+                            + " `nofailover` and `nosync`.",
                         "One candidate fewer."))
                 .warning(
                     "When the delayed standby is chosen, writes wait until it has replayed its"

@@ -2,8 +2,8 @@ package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
-import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Finding;
+import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -46,7 +46,8 @@ final class LowConnectionLimit implements AdviceRule {
                         "clients that try the silent primary 9 times a second use up a `maxconn` of %d in HAProxy 3.0.11, which does not free such sessions"
                             .formatted(limit),
                         "Raise `maxconn` to %s.".formatted(advised),
-                        "HAProxy may need more memory and file descriptors. To protect `max_connections`, give each server a `maxconn` of its own.",
+                        "HAProxy may need more memory and file descriptors. To protect"
+                            + " `max_connections`, give each server a `maxconn` of its own.",
                         Setting.CONNECTION_LIMIT))
                 .predicting(
                     Harm.NO_WRITES,

@@ -35,7 +35,8 @@ final class LowLagLimit implements AdviceRule {
     // A synchronous standby lags only by what has not been committed.
     return (situation.commitMode().isSynchronous() && limit < LOW
             ? diagnosis.warning(
-                "When the primary fails under load, even the synchronous standby may not be promoted",
+                "When the primary fails under load, even the synchronous standby may not be"
+                    + " promoted",
                 "the clients of a copy do not write that much")
             : diagnosis
                 .predicting(Harm.NO_WRITES, StandardFailure.LAGGING_REPLICATION)

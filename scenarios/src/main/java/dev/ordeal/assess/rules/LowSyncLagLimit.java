@@ -26,7 +26,8 @@ final class LowSyncLagLimit implements AdviceRule {
                         "A slow standby delays commits for longer before it is replaced.",
                         Setting.dynamic(KEY, LowLagLimit.USUAL)))
                 .warning(
-                    "Under load the synchronous standby keeps changing, and during a change none can be promoted",
+                    "Under load the synchronous standby keeps changing, and during a change none"
+                        + " can be promoted",
                     "the clients of a copy do not write that much"));
   }
 

@@ -31,7 +31,8 @@ final class NonStrictReplication implements AdviceRule {
                     Setting.dynamic("synchronous_mode_strict", true))
                 : new Advice(
                     cause,
-                    "The RPO therefore needs a third node that can be synchronous, and only then `synchronous_mode_strict: true`; the patch has neither.",
+                    "The RPO therefore needs a third node that can be synchronous, and only then"
+                        + " `synchronous_mode_strict: true`; the patch has neither.",
                     price));
     // An environment file does not tell whether an observed quorum mode is strict.
     boolean isKnown = !mode.isQuorum() || situation.settings().isKnown("synchronous_mode_strict");

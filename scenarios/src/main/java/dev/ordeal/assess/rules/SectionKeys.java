@@ -31,7 +31,9 @@ final class SectionKeys {
               + " full_page_writes");
 
   private static final String LOCAL =
-      "scope name namespace restapi bootstrap postgresql watchdog tags log ctl citus thread_pool_size thread_stack_size " + String.join(" ", new TreeSet<>(PatroniKeys.STORES));
+      "scope name namespace restapi bootstrap postgresql watchdog tags log ctl citus"
+          + " thread_pool_size thread_stack_size "
+          + String.join(" ", new TreeSet<>(PatroniKeys.STORES));
   private static final String POSTGRESQL =
       "authentication basebackup before_stop bin_dir bin_name callbacks config_base_name config_dir"
           + " connect_address create_replica_method create_replica_methods custom_conf data_dir"

@@ -60,7 +60,8 @@ final class UnreachableNode implements AdviceRule {
                 .risking(
                     hasSeveralHosts(settings)
                         ? "The other nodes and the proxy cannot reach a node"
-                        : "Unless `PATRONI_*` variables override its addresses, a node cannot be reached",
+                        : "Unless `PATRONI_*` variables override its addresses, a node cannot be"
+                            + " reached",
                     hasSeveralHosts(settings),
                     ConflictingNodes.OWN_ADDRESSES));
   }

@@ -86,7 +86,8 @@ final class WrongPort implements AdviceRule {
               tls.apiHasTls()
                   ? new Advice(
                       "the REST API has TLS, but HAProxy checks without it (%s)".formatted(place),
-                      "Add `check-ssl` to each server by hand, with `verify` and `ca-file` as your certificates need.",
+                      "Add `check-ssl` to each server by hand, with `verify` and `ca-file` as your"
+                          + " certificates need.",
                       "")
                   : new Advice(
                       "HAProxy checks with TLS (%s), but the REST API has none".formatted(place),

@@ -66,8 +66,8 @@ public final class AssessCommand extends Subcommand {
       arity = "1..*",
       paramLabel = "FILE",
       description =
-          "patroni.yml, the output of `patronictl show-config` or the URL of Patroni, and haproxy.cfg;"
-              + " or a Compose project; or an environment file.")
+          "patroni.yml, the output of `patronictl show-config` or the URL of Patroni, and"
+              + " haproxy.cfg; or a Compose project; or an environment file.")
   private List<Path> paths = List.of();
 
   @Mixin private AssessOptions options = new AssessOptions();
@@ -170,7 +170,8 @@ public final class AssessCommand extends Subcommand {
       }
       if (request.simulated() && subject.get().isDerived()) {
         throw invalidInput(
-            "--world: Patroni cannot be simulated; use --plan, or see docs/assessing.md for the reference agent");
+            "--world: Patroni cannot be simulated; use --plan, or see docs/assessing.md for the"
+                + " reference agent");
       }
       if (assessor.sets().isEmpty()) {
         throw invalidInput(
@@ -272,7 +273,8 @@ public final class AssessCommand extends Subcommand {
     if (!options.usesContainers()) {
       throw invalidInput(
           paths.getFirst()
-              + ": this stands for a Compose project, which is read by starting it; name patroni.yml and haproxy.cfg, or remove --plan and --world");
+              + ": this stands for a Compose project, which is read by starting it; name"
+              + " patroni.yml and haproxy.cfg, or remove --plan and --world");
     }
     Path file = folder.resolve(Subject.FILE);
     String draft;

@@ -148,8 +148,10 @@ class SameClusterTest {
   void local_parameters_are_applied_on_top_of_the_shown_configuration() throws IOException {
     Subject subject =
         plain(
-                "{scope: a, bootstrap: {dcs: {pause: true}}, postgresql: {authentication: {a: secret}, parameters: {synchronous_commit: off, max_connections: 30}}}",
-                "{ttl: 40, postgresql: {parameters: {synchronous_commit: on, max_connections: 300}}}")
+                "{scope: a, bootstrap: {dcs: {pause: true}}, postgresql: {authentication: {a:"
+                    + " secret}, parameters: {synchronous_commit: off, max_connections: 30}}}",
+                "{ttl: 40, postgresql: {parameters: {synchronous_commit: on, max_connections:"
+                    + " 300}}}")
             .orElseThrow();
 
     assertThat(subject.plan().parameters())
@@ -196,7 +198,8 @@ class SameClusterTest {
         "bootstrap: {dcs: {maximum_lag_on_failover: -1, master_start_timeout: 5min}}",
         "bootstrap: {dcs: {maximum_lag_on_failover: 1.5GB, standby_cluster: {host: ''}}}",
         "bootstrap: {dcs: null}, nodes: 3, proxy: a, postgresql: null, tags: null",
-        "postgresql: {parameters: {log_line_prefix: '<%m %u>', a: {b: c}, application_name: '', shared_preload_libraries: [citus]}}",
+        "postgresql: {parameters: {log_line_prefix: '<%m %u>', a: {b: c}, application_name: '',"
+            + " shared_preload_libraries: [citus]}}",
         "postgresql: {parameters: [a], data_dir: /pgsql/12/data}"
       })
   void what_patroni_runs_with_gets_through(String keys) throws IOException {
@@ -209,7 +212,8 @@ class SameClusterTest {
     String proxy = "listen rw\n bind :5000\n option httpchk\n server a a:5432 check port 8008\n";
     Subject subject =
         plain(
-                "{scope: a, name: node3, tags: {nosync: true}, bootstrap: {dcs: {synchronous_mode: on, synchronous_node_count: 2}}}",
+                "{scope: a, name: node3, tags: {nosync: true}, bootstrap: {dcs: {synchronous_mode:"
+                    + " on, synchronous_node_count: 2}}}",
                 nodes == 1 ? proxy : proxy + " server b b:5432 check port 8008\n")
             .orElseThrow(() -> new AssertionError(problems.inOrder()));
 

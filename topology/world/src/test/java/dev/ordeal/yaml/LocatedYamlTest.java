@@ -63,7 +63,8 @@ class LocatedYamlTest {
   void an_alias_without_its_anchor_is_refused_and_so_is_one_within_it() {
     assertThat(problemsOf("a: *x"))
         .containsExactly(
-            "f:1:4: this alias has no anchor; put `&NAME` on an earlier value, or quotes around a value that begins with `*`");
+            "f:1:4: this alias has no anchor; put `&NAME` on an earlier value, or quotes around a"
+                + " value that begins with `*`");
     assertThat(problemsOf("a: &x [*x]")).hasSize(1).first().asString().startsWith("f:1:8");
   }
 

@@ -200,7 +200,8 @@ public record PatroniApi(String url) {
     if (status == HttpURLConnection.HTTP_FORBIDDEN) {
       throw new UnsupportedProject(
           url
-              + " refuses a switchover from this client; check `restapi.allowlist`, and PATRONI_CTL_CERTFILE");
+              + " refuses a switchover from this client; check `restapi.allowlist`, and"
+              + " PATRONI_CTL_CERTFILE");
     }
   }
 

@@ -184,7 +184,8 @@ final class EnvironmentForm {
                           Field.optional(
                               ImportedFiles.NODE_FILES,
                               ImportedFiles.PATHS,
-                              "The patroni.yml of further nodes, with whose ports your haproxy.cfg is compared.")),
+                              "The patroni.yml of further nodes, with whose ports your haproxy.cfg"
+                                  + " is compared.")),
                       RouteForm.ROUTE,
                       agent(
                           ANY_KIND,

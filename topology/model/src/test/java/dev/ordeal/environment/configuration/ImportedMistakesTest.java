@@ -56,10 +56,9 @@ class ImportedMistakesTest {
   void the_slowest_server_decides_the_worst_case() throws IOException {
     ConfiguredPlan read =
         read(
-            "RW;default-server check port 8008 inter 1s fall 2 rise 1"
-                + ";server a a:5432 on-marked-down shutdown-sessions"
-                + ";server b b:5432 downinter 10s rise 3;server c c:5432 inter 2s fall 5 fastinter 1s"
-                + ";server d d:5432 inter 1h disabled");
+            "RW;default-server check port 8008 inter 1s fall 2 rise 1;server a a:5432"
+                + " on-marked-down shutdown-sessions;server b b:5432 downinter 10s rise 3;server c"
+                + " c:5432 inter 2s fall 5 fastinter 1s;server d d:5432 inter 1h disabled");
 
     assertThat(EffectiveSettings.of(read.plan()).proxy())
         .contains(new ProxyChecks(2, 1, 10, 3, 5, false));

@@ -68,7 +68,8 @@ record SimulatedReplicaCreation(
     }
     if (!server.data().logsHints()) {
       throw new PortFailure.Refused(
-          "pg_rewind failed: target server needs to use either data checksums or \"wal_log_hints = on\"");
+          "pg_rewind failed: target server needs to use either data checksums or \"wal_log_hints ="
+              + " on\"");
     }
     transfer(leader.host(), leader.port(), Delays::rewind, "pg_rewind", true);
     server.data().copy(servers.apply(leader.host()).data());
