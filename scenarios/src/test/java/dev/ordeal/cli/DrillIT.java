@@ -119,14 +119,16 @@ class DrillIT {
     allow();
     String output =
         ordeal(
-            0,
+            1,
             "assess",
             "environment.yaml",
             "--quick",
             "--rpo=0",
             "--confirm=shop",
             "--key=signer.pem");
-    assertThat(output).contains("met in 4 failures");
+    // The cluster is synchronous, but not strict.
+    assertThat(output)
+        .contains("missed by the settings, although no run failed", "non-strict-replication");
     String record = output.replaceFirst("(?s).*drill record: (\\S+).*", "$1");
     assertThat(
             ordeal(
