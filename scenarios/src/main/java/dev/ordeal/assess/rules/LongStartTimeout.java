@@ -34,7 +34,11 @@ final class LongStartTimeout implements AdviceRule {
     ClusterSettings settings = situation.settings();
     String key = key(situation, "start");
     long timeout = settings.number(key).orElse(USUAL);
-    double rest = situation.worstCase(StandardFailure.SERVER_CRASH).orElse(0.0);
+    double rest =
+        situation
+            .timings()
+            .worstCase(StandardFailure.SERVER_CRASH, situation.commitMode())
+            .orElseThrow();
     long advised = (long) (situation.objective().rto().orElse(0.0) - rest);
     return RuleResult.of(
             new Advice(

@@ -20,7 +20,11 @@ final class LongStopTimeout implements AdviceRule {
     ClusterSettings settings = situation.settings();
     String key = LongStartTimeout.key(situation, "stop");
     long timeout = settings.number(key).orElse(0L);
-    double rest = situation.worstCase(StandardFailure.SWITCHOVER).orElse(0.0);
+    double rest =
+        situation
+            .timings()
+            .worstCase(StandardFailure.SWITCHOVER, situation.commitMode())
+            .orElseThrow();
     long advised = (long) (situation.objective().rto().orElse(0.0) - rest);
     return RuleResult.of(
             new Advice(

@@ -19,6 +19,8 @@ final class UnwatchedDiskSpace implements AdviceRule {
                 "Alert on free disk space; no setting of Patroni changes this.",
                 ""))
         .predicting(Harm.NO_WRITES, StandardFailure.FULL_DISK)
+        // Only a run shows whether the failure applies to the disks of a project.
+        .predictingOnlyIf(situation.has(Capability.MANAGED_SETTINGS))
         .when(situation.has(Capability.PATRONI));
   }
 
