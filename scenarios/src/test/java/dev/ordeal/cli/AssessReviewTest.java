@@ -212,6 +212,25 @@ class AssessReviewTest {
   }
 
   @Test
+  void advice_for_strict_mode_does_not_hide_slow_health_checks() throws IOException {
+    List<String> files =
+        PlantedWeakness.writeSound(
+            folder,
+            "    synchronous_mode: quorum\n    synchronous_mode_strict: true\n",
+            "",
+            "ttl: 20",
+            "ttl: 30",
+            "loop_wait: 2",
+            "loop_wait: 10",
+            "rise 1",
+            "rise 6");
+
+    assertThat(result(review(files, "--rto=28s", "--rpo=0")).weaknesses())
+        .extracting(Weakness::rule)
+        .startsWith("asynchronous-replication", "long-lease", "slow-health-checks");
+  }
+
+  @Test
   void a_delay_that_patroni_drops_is_no_weakness() throws IOException {
     List<String> files =
         PlantedWeakness.writeSound(folder, "\"on\"", "\"on\", recovery_min_apply_delay: 1h");

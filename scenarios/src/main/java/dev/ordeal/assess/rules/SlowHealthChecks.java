@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** HAProxy takes long to use a new primary, or to give up the old one. */
 final class SlowHealthChecks implements AdviceRule {
@@ -38,12 +39,18 @@ final class SlowHealthChecks implements AdviceRule {
               Setting.server("fastinter", "1s"),
               Setting.server("fall", 3)));
     }
-    // The wait for a synchronous standby can hide the time of the checks.
-    Situation after = situation.with(settings);
+    // The wait for a synchronous standby can hide the time of the checks. If only earlier advice
+    // brings that wait, later advice shortens it.
+    boolean waitIsAdvised =
+        Stream.of("synchronous_mode", "synchronous_mode_strict")
+            .anyMatch(key -> situation.settings().advised(Setting.Place.DYNAMIC, key).isPresent());
+    Situation before =
+        waitIsAdvised ? situation.with(List.of(Setting.dynamic("loop_wait", 1))) : situation;
+    Situation after = before.with(settings);
     Predicate<StandardFailure> gains =
         failure -> {
           StandardFailure bounded = failure.waitsForLease() ? StandardFailure.POWER_LOSS : failure;
-          return !after.worstCase(bounded).equals(situation.worstCase(bounded));
+          return !after.worstCase(bounded).equals(before.worstCase(bounded));
         };
     return Optional.of(
         RuleResult.of(
