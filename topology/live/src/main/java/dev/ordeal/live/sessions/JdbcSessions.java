@@ -64,7 +64,7 @@ public final class JdbcSessions implements Sessions {
   }
 
   /**
-   * As {@link #throughLinks(EnvironmentPlan, Addresses, Login)}.
+   * Sessions that reach the clients' route through the links of the environment.
    *
    * @param consumer a login that may use replication slots
    */
