@@ -243,7 +243,8 @@ class AssessCommandTest {
     assess("--only=lagging-replication", "--rpo=0", "--no-proof");
     assertThat(assessmentFolder().resolve("advice.patch"))
         .content()
-        .contains("+    synchronous_mode: quorum", "+      use_pg_rewind: true", "made-up");
+        .contains("+    synchronous_mode: quorum", "+      use_pg_rewind: true")
+        .doesNotContain("made-up");
     for (String shared : List.of("index.html", "assessment.md")) {
       assertThat(assessmentFolder().resolve(shared))
           .content()

@@ -178,9 +178,8 @@ public final class Patch {
   }
 
   /**
-   * Writes a file for {@code patch} and {@code git apply} that only its owner can read. It has
-   * passwords, so no other output may contain it. If there is nothing to write, an earlier file is
-   * deleted.
+   * Writes a file for {@code patch} and {@code git apply}, which has no secrets. If there is
+   * nothing to write, an earlier file is deleted.
    */
   public Written write(Path file) throws IOException {
     var patch = new PatchFile(omissions());

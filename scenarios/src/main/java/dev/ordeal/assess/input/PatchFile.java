@@ -1,8 +1,7 @@
 package dev.ordeal.assess.input;
 
-import com.github.difflib.DiffUtils;
-import com.github.difflib.UnifiedDiffUtils;
 import dev.ordeal.assess.input.Patch.Omission;
+import dev.ordeal.assess.input.SecretLines.Content;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.world.AtomicFile;
 import java.io.ByteArrayInputStream;
@@ -11,36 +10,29 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
-/**
- * Writes changes as a unified diff of the files' bytes, which are held as one character each.
- *
- * <p>The whole file is the context. With less, {@code patch} finds another place for a change that
- * no longer fits, such as the section for reads, which has the same lines as that for writes.
- */
+/** Writes changes as a unified diff of the files' bytes, which are held as one character each. */
 final class PatchFile {
   private static final Charset BYTES = StandardCharsets.ISO_8859_1;
   private static final String HEADER =
       """
-      # Keep this file private: it has the whole text of your files, with their passwords.
-      # It is refused for a file whose lines have changed since the assessment. Apply it with:
+      # This patch quotes no secret of your files. Apply it with:
       #   %s
-      # or with `git apply -p0` in the same folder.
+      # or with `git apply -p0 --unidiff-zero` in the same folder.
       # A running cluster ignores `bootstrap.dcs`%s
 
       """;
 
-  private record Change(List<String> before, List<String> after) {}
-
-  private final Map<Path, Change> changes = new LinkedHashMap<>();
+  private final Map<Path, List<String>> changes = new LinkedHashMap<>();
   private final List<Omission> omissions;
 
   PatchFile(List<Omission> omissions) {
@@ -61,14 +53,41 @@ final class PatchFile {
     }
     String stored = new String(bytes, BYTES);
     String mark = stored.startsWith(bytes("\uFEFF", encoding)) ? bytes("\uFEFF", encoding) : "";
-    if (stored.equals(mark + bytes(before.text(), encoding))) {
-      // Neither tool follows a symbolic link.
-      changes.put(
-          before.path().toRealPath(),
-          new Change(lines(stored), lines(mark + bytes(after.text(), encoding))));
-    } else {
+    if (!stored.equals(mark + bytes(before.text(), encoding))) {
       omissions.add(new Omission(name, "it has changed since it was read"));
+      return;
     }
+    Optional<List<String>> hunks =
+        Hunks.between(
+            lines(stored), contents(before, encoding), lines(mark + bytes(after.text(), encoding)));
+    if (hunks.isPresent()) {
+      // Neither tool follows a symbolic link.
+      changes.put(before.path().toRealPath(), hunks.get());
+    } else {
+      omissions.add(new Omission(name, "it would have to quote a line that may have a secret"));
+    }
+  }
+
+  /**
+   * One for each line of the bytes. Those end at each byte 10, which a character of UTF-16 can have
+   * too, and not at a carriage return.
+   */
+  private static List<Content> contents(UserFile file, Charset encoding) {
+    var secrets = new SecretLines(file);
+    List<Content> contents = new ArrayList<>(List.of(Content.HARMLESS));
+    String[] parts = file.text().splitWithDelimiters("\r\n|\r|\n", 0);
+    for (int i = 0; i < parts.length; i += 2) {
+      Content own = secrets.of(i / 2 + 1);
+      contents.add(Collections.max(List.of(contents.removeLast(), own)));
+      bytes(parts[i], encoding)
+          .chars()
+          .filter(each -> each == '\n')
+          .forEach(_ -> contents.add(own));
+      if (i + 1 < parts.length && parts[i + 1].endsWith("\n")) {
+        contents.add(Content.HARMLESS);
+      }
+    }
+    return contents;
   }
 
   private static String bytes(String text, Charset encoding) {
@@ -103,18 +122,11 @@ final class PatchFile {
             command.replace("\n", "\n#"),
             dynamicCommand.isEmpty() ? "." : "; for it, run:\n#   " + dynamicCommand);
     var text = new StringBuilder(bytes(header, StandardCharsets.UTF_8));
-    changes.forEach((path, change) -> {
-      String name = quoted(folder.relativize(path).toString());
-      UnifiedDiffUtils.generateUnifiedDiff(
-              name,
-              name,
-              change.before,
-              DiffUtils.diff(change.before, change.after),
-              change.before.size())
-          .forEach(line -> text.append(line).append('\n'));
+    changes.forEach((path, hunks) -> {
+      text.append("--- %1$s\n+++ %1$s\n".formatted(quoted(folder.relativize(path).toString())));
+      hunks.forEach(line -> text.append(line).append('\n'));
     });
-    AtomicFile.write(
-        file, text.toString().getBytes(BYTES), PosixFilePermissions.fromString("rw-------"));
+    AtomicFile.write(file, text.toString().getBytes(BYTES));
     return new Patch.Written(true, command, List.copyOf(omissions));
   }
 

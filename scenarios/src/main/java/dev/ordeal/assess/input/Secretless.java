@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -32,6 +33,10 @@ final class Secretless {
       Pattern.compile(
           "(server|server-template|default-server|option|http-check|tcp-check|bind|use_backend"
               + "|default_backend|listen|frontend|backend|defaults|userlist|\\.\\w+)( .*)?");
+  private static final Pattern PLAIN_LINE =
+      Pattern.compile("|(global|mode|timeout|maxconn|retries|balance|log)( .*)?");
+  private static final Pattern VARIABLE = Pattern.compile("(?:pre)?setenv (\\w+) .*");
+  private static final String LEFT_OUT = "# left out, since it may have a secret";
   private static final Pattern SECRET_LINE =
       Pattern.compile(
           "(?i)(http-(request|response|after-response|error)|command|description|stats uri) .*"
@@ -44,6 +49,7 @@ final class Secretless {
           Pattern.compile(
               "(?i)((?:authorization|token|key|secret|cookie):(?:\\\\?"
                   + " )++).*?(?=\\\\[rn]|[\"']|$)"),
+          Pattern.compile("(?i)(\\bauth(?:\\\\? )++).*?(?=\\\\[rn]|[\"']|$)"),
           Pattern.compile("(?i)((?:passw\\w*|token|secret|key)=)[^\\s&\"'\\\\]+"));
 
   private Secretless() {}
@@ -51,10 +57,8 @@ final class Secretless {
   static UserFile of(UserFile file) {
     return file.with(
         file.kind() == UserFile.Kind.HAPROXY
-            ? uncommented(file.text())
-                .lines()
-                .map(line -> haproxy(line) + "\n")
-                .collect(Collectors.joining())
+            ? withoutUnusedVariables(
+                uncommented(file.text()).lines().map(Secretless::haproxy).toList())
             : text(patroni(file.json(""))));
   }
 
@@ -81,14 +85,15 @@ final class Secretless {
       node.forEach(item -> result.add(masked(path, item)));
       return result;
     }
-    return isHarmless(path.toLowerCase(Locale.ROOT).replaceFirst("^bootstrap\\.dcs\\.", ""), node)
+    return node.isNull() || isHarmless(UserFile.Kind.PATRONI, path, node.asString(""))
         ? node
         : nodes.stringNode(SecretMask.HIDDEN);
   }
 
-  private static boolean isHarmless(String path, JsonNode value) {
-    String text = value.asString("");
-    if (value.isNull() || MODE.matcher(text).matches()) {
+  /** Whether the value at a path of keys in a YAML file cannot be a secret. */
+  static boolean isHarmless(UserFile.Kind kind, String keys, String text) {
+    String path = keys.toLowerCase(Locale.ROOT).replaceFirst("^bootstrap\\.dcs\\.", "");
+    if (MODE.matcher(text).matches()) {
       return true;
     }
     if (!PLAIN.matcher(text).matches()) {
@@ -101,7 +106,21 @@ final class Secretless {
     return PatroniKeys.PASSED_ON.contains(path.replaceFirst("\\..*", ""))
         || (!SECRET_PATH.matcher(path).matches()
             && (text.matches("-?[\\d.]+ ?(ms|s|min|h|d|[kMGT]?B)?")
+                || kind == UserFile.Kind.ENVIRONMENT
                 || TEXT_THAT_MATTERS.matcher(path).matches()));
+  }
+
+  static boolean suggestsSecret(String text) {
+    return SECRET_LINE.matcher(text).matches();
+  }
+
+  /** Whether a line of a haproxy.cfg, without its comment, is known to have no secret. */
+  static boolean isHarmlessInHaproxy(String written) {
+    String line = uncommented(written).strip();
+    return (LINE_THAT_MATTERS.matcher(line).matches() || PLAIN_LINE.matcher(line).matches())
+        && !line.contains("send-binary")
+        && !suggestsSecret(line)
+        && haproxy(line).equals(line);
   }
 
   /** A haproxy.cfg with the same words on the same lines. */
@@ -118,9 +137,23 @@ final class Secretless {
     return String.join("", lines);
   }
 
+  /** A variable that no remaining line uses can be the secret of one that was left out. */
+  private static String withoutUnusedVariables(List<String> lines) {
+    var text = new StringBuilder();
+    for (String line : lines) {
+      Matcher set = VARIABLE.matcher(line);
+      boolean isUnused =
+          set.matches()
+              && lines.stream()
+                  .noneMatch(other -> other.matches(".*[$({]" + set.group(1) + "\\b.*"));
+      text.append(isUnused ? LEFT_OUT : line).append('\n');
+    }
+    return text.toString();
+  }
+
   private static String haproxy(String line) {
     if (!LINE_THAT_MATTERS.matcher(line).matches()) {
-      return SECRET_LINE.matcher(line).matches() ? "# left out, since it may have a secret" : line;
+      return SECRET_LINE.matcher(line).matches() ? LEFT_OUT : line;
     }
     String masked = line;
     for (Pattern secret : SECRETS_IN_CHECKS) {

@@ -4,8 +4,10 @@ import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedNode.Entry;
 import dev.ordeal.yaml.LocatedNode.Mapping;
 import dev.ordeal.yaml.Position;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -117,11 +119,20 @@ final class YamlEdit {
           lines().change(parent.position(), old -> "{ " + entry + "," + old.substring(1)));
     }
     // The end of the file suits a new section. A merged key is elsewhere, so each key is tried.
+    var secrets = new SecretLines(file);
+    int last = lines().count();
+    // A patch has to quote a line beside the new ones.
+    IntPredicate isQuotable =
+        line -> line >= 1 && line <= last && secrets.of(line) == SecretLines.Content.HARMLESS;
     return parent.entries().stream()
         .map(entry -> entry.key().position())
         .flatMap(key ->
-            Stream.of(key.column() == 1 ? lines().count() + 1 : aboveComments(key), key.line())
-                .map(line -> insert(line, key.column() - 1, keys, value)));
+            Stream.of(key.column() == 1 ? last + 1 : aboveComments(key), key.line())
+                .map(line -> new Position(key.file(), line, key.column())))
+        .sorted(
+            Comparator.comparing(
+                at -> !isQuotable.test(at.line() - 1) && !isQuotable.test(at.line())))
+        .map(at -> insert(at.line(), at.column() - 1, keys, value));
   }
 
   private int aboveComments(Position key) {

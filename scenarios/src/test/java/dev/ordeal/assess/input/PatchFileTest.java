@@ -1,5 +1,6 @@
 package dev.ordeal.assess.input;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -9,7 +10,6 @@ import dev.ordeal.assess.PlantedWeakness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The patch, as the real tools apply it. */
 class PatchFileTest {
-  private static final String GIT = "git apply -p0 ../advice.patch";
+  private static final String GIT = "git apply -p0 --unidiff-zero ../advice.patch";
   private static final String PLAIN = "patch -p0 <../advice.patch";
   private static final String DYNAMIC = "ttl: 30 # Größe\nloop_wait: 10\nretry_timeout: 5\n";
   private static final String ADVISED =
@@ -74,7 +74,8 @@ class PatchFileTest {
 
   private void assertAppliesOnce(String name, Form form) throws Exception {
     Path file = Files.write(folder.resolve(name), form.bytes.apply(DYNAMIC));
-    for (String command : List.of(write(ADVICE, name).command(), PLAIN, GIT)) {
+    for (String command :
+        List.of(write(ADVICE, name).command(), PLAIN, GIT, GIT.replace(" --unidiff-zero", ""))) {
       Files.write(file, form.bytes.apply(DYNAMIC));
       assertThat(run(command)).as(command).isZero();
       assertThat(file).as(command).hasBinaryContent(form.bytes.apply(ADVISED));
@@ -122,6 +123,75 @@ class PatchFileTest {
     }
   }
 
+  /** Each has a line with {@code made-up} next to a change. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ttl: 30\nvault: made-up\n",
+        "vault: made-up\nttl: 30\nother: made-up",
+        "loop_wait: 5\n# made-up\nttl: 30 # in seconds\n# made-up\n",
+        "vault: |\n  made-up\n\n  made-up: 1\nttl: 30\nretry_timeout: 5\n",
+        "vault: { a: \"x\n  made-up\", b: 1 }\nttl: 30\n",
+        "vault: made-up\nvault: 1\nttl: 30\n",
+        "other: &a 7654321\nttl: 30\npassword: *a\n",
+        "title: 上 made-up 上\nttl: 30\nvault: made-up\n",
+        "loop_wait: 5\rvault: made-up\nttl: 30\n"
+      })
+  void a_secret_next_to_a_change_is_not_quoted(String text) throws Exception {
+    for (Form form : List.of(Form.USUAL, Form.WINDOWS, Form.BIG_ENDIAN)) {
+      Path file = Files.write(folder.resolve("shown.yml"), form.bytes.apply(text));
+      Patch.Written written = write(ADVICE, "shown.yml");
+      assertThat(written.omissions()).isEmpty();
+      assertThat(Files.readString(root.resolve("advice.patch"), ISO_8859_1).replace("\0", ""))
+          .doesNotContain("made-up", "7654321");
+      for (String command : List.of(written.command(), PLAIN, GIT)) {
+        Files.write(file, form.bytes.apply(text));
+        assertThat(run(command)).as(command).isZero();
+        UserFile after = Subjects.files(folder, "shown.yml").getFirst();
+        assertThat(after.json("ttl").asInt()).isEqualTo(20);
+        assertThat(after.json("failsafe_mode").asBoolean()).isTrue();
+        assertThat(run(command)).as(command).isNotZero();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ ttl: 30, vault: made-up }\n",
+        "ttl: 30 # made-up-1\n",
+        "ttl: 30 # the password is hunter\n",
+        "ttl: 30 # hunter\npassword: hunter\n"
+      })
+  void a_file_is_left_out_if_a_secret_is_on_a_line_that_changes(String text) throws Exception {
+    Path file = Files.writeString(folder.resolve("shown.yml"), text);
+    assertThat(write(ADVICE, "shown.yml").omissions())
+        .containsExactly(
+            new Patch.Omission(
+                file.toString(), "it would have to quote a line that may have a secret"));
+    assertThat(root.resolve("advice.patch")).doesNotExist();
+  }
+
+  @Test
+  void a_change_between_secrets_stays_in_its_section() throws Exception {
+    String section =
+        "listen %1$s\n"
+            + "  option httpchk /%1$s\n"
+            + "  default-server rise 2\n"
+            + "  # made-up\n"
+            + "  server a a:5432 check port 8008\n";
+    String text = section.formatted("replica") + section.formatted("primary");
+    Files.writeString(folder.resolve("shown.yml"), DYNAMIC);
+    Path file = Files.writeString(folder.resolve("haproxy.cfg"), text);
+    String own = write(List.of(Setting.server("rise", 1)), "shown.yml", "haproxy.cfg").command();
+    for (String command : List.of(own, GIT, PLAIN)) {
+      Files.writeString(file, "\n".repeat(5) + text);
+      assertThat(run(command)).as(command).isZero();
+      assertThat(run(command)).as(command).isNotZero();
+      assertThat(file).content().containsSubsequence("replica", "rise 2", "primary", "rise 1");
+    }
+  }
+
   @Test
   void a_file_that_has_changed_meanwhile_is_withheld() throws Exception {
     PlantedWeakness.write(folder);
@@ -139,12 +209,10 @@ class PatchFileTest {
   }
 
   @Test
-  void it_is_private_and_says_what_a_running_cluster_needs() throws Exception {
+  void it_says_what_a_running_cluster_needs() throws Exception {
     PlantedWeakness.write(folder);
     Path file = Files.writeString(root.resolve("advice.patch"), "earlier");
     write(List.of(Setting.dynamic("ttl", 25)), "patroni.yml");
-    assertThat(Files.getPosixFilePermissions(file))
-        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     assertThat(file)
         .content()
         .contains("ignores `bootstrap.dcs`", "patronictl edit-config --set ttl=25");
