@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ class NeededFilesTest {
 
   @TempDir Path folder;
   private Path project;
+  private Map<String, String> variables = Map.of();
 
   @BeforeEach
   void writeProject() throws IOException {
@@ -51,6 +53,7 @@ class NeededFilesTest {
   private Answer run(String... command) throws Exception {
     var builder = new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true);
     builder.environment().put("HOME", project.toRealPath().toString());
+    builder.environment().putAll(variables);
     Process process = builder.start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -74,6 +77,19 @@ class NeededFilesTest {
         .filter(name -> name.startsWith(root))
         .map(name -> name.substring(root.length()))
         .toList();
+  }
+
+  @Test
+  void only_the_assessment_of_a_url_gets_the_tls_files_of_patronictl() throws Exception {
+    variables =
+        Map.of(
+            "PATRONI_CTL_CACERT",
+            "unrelated/data",
+            "PATRONI_CTL_CERTFILE",
+            project.toRealPath() + "/tests/target/x.jar");
+    assertThat(packed("assess", "https://db1:8008"))
+        .containsExactly("tests/target/x.jar", "unrelated/data");
+    assertThat(packed("assess", "--plan")).isEmpty();
   }
 
   @Test

@@ -18,9 +18,15 @@ class NeededVariablesTest {
   @TempDir Path folder;
 
   private List<String> needed(Map<String, String> variables, Path... files) throws Exception {
+    return needed(List.of(), variables, files);
+  }
+
+  private List<String> needed(List<String> arguments, Map<String, String> variables, Path... files)
+      throws Exception {
     Path list = folder.resolve("list");
     Files.write(list, List.of(files).stream().map(file -> "." + file).toList());
     var command = new ProcessBuilder("bash", SCRIPT.toString(), list.toString());
+    command.command().addAll(arguments);
     command.environment().keySet().retainAll(List.of("PATH"));
     command.environment().putAll(variables);
     Process process = command.redirectErrorStream(true).start();
@@ -35,6 +41,15 @@ class NeededVariablesTest {
     Path script = Files.writeString(folder.resolve("deploy.sh"), "echo $CLOUD_KEY");
     Map<String, String> variables = Map.of("IMAGE", "a", "CLOUD_KEY", "b", "NO_COLOR", "1");
     assertThat(needed(variables, compose, script)).containsExactlyInAnyOrder("IMAGE", "NO_COLOR");
+  }
+
+  @Test
+  void only_the_assessment_of_a_url_gets_the_tls_settings_of_patronictl() throws Exception {
+    Map<String, String> variables =
+        Map.of("PATRONI_CTL_CACERT", "a", "PATRONI_CTL_INSECURE", "b", "PATRONI_CTL_PASSWORD", "c");
+    assertThat(needed(List.of("assess", "https://db1:8008"), variables))
+        .containsExactlyInAnyOrder("PATRONI_CTL_CACERT", "PATRONI_CTL_INSECURE");
+    assertThat(needed(List.of("assess", "patroni.yml"), variables)).isEmpty();
   }
 
   @Test
