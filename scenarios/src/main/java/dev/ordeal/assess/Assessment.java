@@ -7,6 +7,7 @@ import dev.ordeal.assess.failures.Forecast;
 import dev.ordeal.assess.failures.RecoveryObjective;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Patch;
+import dev.ordeal.assess.input.UnappliedSetting;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.evidence.StoredJson;
 import dev.ordeal.trials.SkippedScenario;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -131,6 +133,15 @@ public record Assessment(
   /** The settings whose effect the review cannot tell. */
   List<String> unknown() {
     return forecasts().stream().flatMap(each -> each.unknown().stream()).distinct().toList();
+  }
+
+  /** Why the review decides nothing, as a clause. */
+  String whyOpen() {
+    return unknown().isEmpty()
+        ? "not all settings are known without a run"
+        : unknown().stream()
+            .map(UnappliedSetting::withOption)
+            .collect(Collectors.joining(" and ", "the result depends on ", ""));
   }
 
   public List<Forecast> forecasts() {

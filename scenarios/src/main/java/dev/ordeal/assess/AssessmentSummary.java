@@ -94,10 +94,7 @@ public record AssessmentSummary(Assessment assessment) {
   private String verdictOfReview() {
     RecoveryObjective objective = assessment.objective();
     if (assessment.outcome() == Outcome.INCONCLUSIVE) {
-      return assessment.unknown().isEmpty()
-          ? "Inconclusive, since not all settings are known without a run"
-          : "Inconclusive, since the result depends on "
-              + String.join(" and ", assessment.unknown());
+      return "Inconclusive, since " + assessment.whyOpen();
     }
     if (!objective.exists()) {
       return weaknesses() + " in the settings; no objective was given";

@@ -47,11 +47,7 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
             steps.add(new Step("All advice changes these lines:", change.shown().stripTrailing()));
           }
           if (!change.apply().isEmpty()) {
-            steps.add(
-                new Step(
-                    "`%s` has them with their context, which can include passwords, so do not share it. To apply it:"
-                        .formatted(AssessmentFiles.PATCH),
-                    change.apply()));
+            steps.add(new Step("To apply `%s`:".formatted(AssessmentFiles.PATCH), change.apply()));
           }
           if (!change.command().isEmpty()) {
             steps.add(
@@ -138,10 +134,16 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
 
   public List<String> limits() {
     List<String> lines = new ArrayList<>();
+    boolean hasTimes =
+        !assessment.results().isEmpty()
+            || assessment.review().map(Assessment.Forecasts::isComplete).orElse(true);
     lines.add(
-        (assessment.results().isEmpty() ? "" : "Each row is one run, and so a sample. ")
-            + "The worst case follows from the settings; the crash recovery and replay of a busy"
-            + " database add to it.");
+        !hasTimes
+            ? "The times of the agent and the proxy, and so the worst cases, are unknown without a"
+                + " run."
+            : (assessment.results().isEmpty() ? "" : "Each row is one run, and so a sample. ")
+                + "The worst case follows from the settings; the crash recovery and replay of a"
+                + " busy database add to it.");
     lines.addAll(skipped());
     String untested =
         assessment.results().stream()

@@ -14,6 +14,7 @@ import dev.ordeal.assess.input.Patch;
 import dev.ordeal.assess.input.PatchedCopy;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.assess.input.Subject;
+import dev.ordeal.assess.input.UnappliedSetting;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.drill.Drill;
 import dev.ordeal.environment.plan.AgentPlan;
@@ -37,6 +38,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -356,16 +358,15 @@ public final class Assessor {
                     : AgentDescription.of(plan),
                 Scalars.word(plan.replication().mode()),
                 request.simulated() ? ", simulated" : "");
-    Stream<String> unapplied =
-        subject.unapplied().stream()
-            .map(each -> "cannot test %s: %s".formatted(each.setting(), each.reason()));
     return new Assessment(
         Assessment.SCHEMA,
         OrdealVersion.text(),
         fingerprint,
         finished,
         new Assessment.Tested(
-            cluster, assumptions(), Stream.concat(subject.notes().stream(), unapplied).toList()),
+            cluster,
+            relevant(assumptions()).toList(),
+            Stream.concat(relevant(subject.notes()), unapplied()).toList()),
         request.objective(),
         asIs.sets.size(),
         List.copyOf(results),
@@ -381,6 +382,29 @@ public final class Assessor {
                 review.advisedForecasts())),
         change,
         Optional.of(series));
+  }
+
+  private Stream<String> relevant(List<String> lines) {
+    return lines.stream()
+        .filter(line -> request.depth() != Depth.REVIEW || !subject.onCopy().contains(line));
+  }
+
+  /** What the copy lacks or, if none runs, what the rules cannot judge. */
+  private Stream<String> unapplied() {
+    if (request.depth() != Depth.REVIEW) {
+      return subject.unapplied().stream()
+          .map(each -> "cannot test %s: %s".formatted(each.setting(), each.reason()));
+    }
+    String unknown =
+        subject.unapplied().stream()
+            .filter(each ->
+                each.failures().isEmpty() || each.failures().stream().anyMatch(selection::counts))
+            .map(UnappliedSetting::setting)
+            .filter(setting -> !UnappliedSetting.isReviewed(setting))
+            .map(UnappliedSetting::withOption)
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return unknown.isEmpty() ? Stream.empty() : Stream.of("unknown to the review: " + unknown);
   }
 
   private List<String> assumptions() {

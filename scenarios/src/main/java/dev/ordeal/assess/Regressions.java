@@ -28,7 +28,7 @@ public record Regressions(List<String> found, List<String> unknown) {
     if (now.isReviewOnly()) {
       if (!now.review().orElseThrow().isComplete()
           || !baseline.unknown().containsAll(now.unknown())) {
-        all.unknown.add("the review depends on settings whose effect is unknown");
+        all.unknown.add(now.whyOpen());
       }
       return all;
     }

@@ -205,10 +205,9 @@ final class Review {
     return found;
   }
 
-  /** A watchdog cannot be tested, but the rules know its effect. */
   private List<String> unknown(StandardFailure failure) {
     return asIs.subject().unappliedIn(failure).stream()
-        .filter(setting -> !setting.equals(UnappliedSetting.WATCHDOG))
+        .filter(setting -> !UnappliedSetting.isReviewed(setting))
         .toList();
   }
 

@@ -80,6 +80,11 @@ public enum PlantedWeakness {
       "listen primary",
       "listen replicas\n    bind *:5001\n    option httpchk GET /primary\n"
           + "    server db1 198.18.0.11:5432 check port 8008\nlisten primary"),
+  IGNORED_LAG_LIMIT(
+      "",
+      "listen primary",
+      "listen replicas\n    bind *:5001\n    option httpchk GET /replica?lag=64mb\n"
+          + "    server db1 198.18.0.11:5432 check port 8008\nlisten primary"),
   LOW_CONNECTION_LIMIT("--only=power-loss", "defaults\n", "global\n    maxconn 20\ndefaults\n"),
   HIGH_CONNECTION_LIMIT("", "default-server ", "default-server maxconn 500 "),
   SHORT_SESSION_TIMEOUT("--only=idle-sessions", "timeout client 30m", "timeout client 5s"),

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -390,6 +391,156 @@ class AssessReviewTest {
           .contains("&lt;b&gt;*shop")
           .doesNotContain("<b>*", "made-up");
     }
+  }
+
+  @Test
+  void a_baseline_of_another_cluster_is_refused() throws IOException {
+    List<String> files = PlantedWeakness.writeSound(folder);
+    Path baseline = Files.writeString(folder.resolve("before.json"), review(files).output());
+    PlantedWeakness.writeSound(folder, "scope: shop", "scope: billing");
+
+    var called = review(files, "--baseline=" + baseline);
+
+    assertThat(called.exitCode()).isEqualTo(2);
+    assertThat(called.error()).hasLineCount(1).contains("--baseline", "`shop`", "`billing`");
+  }
+
+  @Test
+  void a_baseline_for_files_without_a_scope_is_compared_in_any_folder() throws IOException {
+    List<String> before = List.of(shownIn("laptop"));
+    Path baseline = Files.writeString(folder.resolve("before.json"), review(before).output());
+
+    var called = review(List.of(shownIn("runner")), "--baseline=" + baseline);
+
+    assertThat(called.exitCode()).isZero();
+    assertThat(called.error()).contains("the baseline is that of `laptop`");
+  }
+
+  private String shownIn(String name) throws IOException {
+    Path file = Files.createDirectory(folder.resolve(name)).resolve("shown.yml");
+    return Files.writeString(file, "ttl: 30\nloop_wait: 10\n").toString();
+  }
+
+  @Test
+  void a_node_that_only_serves_reads_is_counted_apart_and_keeps_its_tags() throws IOException {
+    String third = "    server db3 198.18.0.13:5432 check port 8008\n";
+    List<String> files =
+        new ArrayList<>(
+            PlantedWeakness.writeSound(
+                folder,
+                third,
+                "listen reads\n    bind :5001\n    option httpchk /replica\n" + third));
+    files.add(node(2, "watchdog:", "watchdog:"));
+    files.add(node(3, "watchdog:", "tags: { nosync: true, nofailover: true }\nwatchdog:"));
+
+    var called = review(files);
+
+    assertThat(called.error()).contains("servers 2 and 1 only for reads,");
+    assertThat(result(called).weaknesses()).extracting(Weakness::rule).contains("no-spare-standby");
+  }
+
+  /** Writes the file of a further node, which differs from the first in one text. */
+  private String node(int number, String old, String text) throws IOException {
+    return Files.writeString(
+            folder.resolve("db" + number + ".yml"),
+            Files.readString(folder.resolve("patroni.yml"))
+                .replace("db1", "db" + number)
+                .replace(".0.11:", ".0.1" + number + ":")
+                .replace(old, text))
+        .toString();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "64mb, true",
+    "64M, true",
+    "1KB, true",
+    "1MiB, true",
+    "10s, true",
+    "64MB, false",
+    "1.5GB, false",
+    "512kB, false",
+    "64%20MB, false",
+    "1048576, false",
+    "0, false"
+  })
+  void a_lag_limit_counts_only_with_a_unit_of_patroni(String lag, boolean isIgnored)
+      throws IOException {
+    String reads =
+        "listen reads\n"
+            + " bind :5001\n"
+            + " option httpchk /replica?lag=%s\n"
+            + " server db1 198.18.0.11:5432 check port 8008\n";
+    var called =
+        review(
+            PlantedWeakness.writeSound(
+                folder, "listen primary", reads.formatted(lag) + "listen primary"));
+
+    assertThat(result(called).weaknesses())
+        .extracting(Weakness::rule)
+        .isEqualTo(isIgnored ? List.of("ignored-lag-limit") : List.of());
+    assertThat(called.error().contains(", lag " + lag)).as("imported").isEqualTo(!isIgnored);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          parameters: { synchronous_commit: local }        | local-commits
+          parameters: { synchronous_commit: off }          | local-commits
+          parameters: { synchronous_commit: remote_write } | local-commits
+          use_pg_rewind: false                             | no-rewind
+          parameters: { synchronous_commit: remote_apply } |
+          """)
+  void a_setting_of_one_node_is_reviewed(String setting, @Nullable String rule) throws Exception {
+    List<String> files = new ArrayList<>(PlantedWeakness.writeSound(folder));
+    files.add(node(2, "  data_dir:", "  " + setting + "\n  data_dir:"));
+
+    var called = review(files, "--rpo=0");
+
+    assertThat(called.exitCode()).as(called.error()).isEqualTo(rule == null ? 0 : 1);
+    if (rule != null) {
+      assertThat(result(called).weaknesses())
+          .singleElement()
+          .satisfies(found -> assertThat(found.rule()).isEqualTo(rule))
+          .satisfies(found -> assertThat(found.sentence()).contains("db2.yml"));
+      String apply = result(called).change().orElseThrow().apply();
+      assertThat(new ProcessBuilder("sh", "-c", apply).start().waitFor()).isZero();
+      assertThat(review(files, "--rpo=0").exitCode()).isZero();
+    }
+  }
+
+  @Test
+  void the_verdict_names_the_option_that_settles_it() throws IOException {
+    List<String> files =
+        PlantedWeakness.writeSound(folder, ",198.18.0.22:2379,198.18.0.23:2379", "");
+
+    assertThat(review(files).error().lines().toList().getLast()).contains("--store-members N");
+    assertThat(review(files, "--store-members=3").exitCode()).isZero();
+    assertThat(review(files, "--store-members=1").exitCode()).isOne();
+  }
+
+  @Test
+  void a_review_says_nothing_about_a_copy() throws IOException {
+    var called =
+        review(
+            PlantedWeakness.writeSound(
+                folder,
+                ",198.18.0.22:2379,198.18.0.23:2379",
+                "",
+                "  data_dir:",
+                "  custom_conf: /etc/more.conf\n  data_dir:",
+                "listen primary",
+                "listen statistics\n    bind :7000\nlisten primary"));
+
+    assertThat(called.error().lines().filter(line -> line.matches("(note|assumed): .*")))
+        .anyMatch(line -> line.contains("imported: ttl 20"))
+        .anyMatch(line -> line.contains("postgresql.custom_conf"))
+        .noneMatch(line ->
+            line.matches(
+                ".*(copy|containers|cannot test|Ordeal's own|removed:|ignored:|timers|has 3"
+                    + " members).*"));
   }
 
   private Called review(List<String> files, String... options) {

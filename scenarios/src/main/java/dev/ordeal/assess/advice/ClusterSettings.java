@@ -1,6 +1,7 @@
 package dev.ordeal.assess.advice;
 
 import dev.ordeal.assess.failures.Timings;
+import dev.ordeal.assess.input.NodeFiles;
 import dev.ordeal.assess.input.Setting;
 import dev.ordeal.assess.input.Subject;
 import dev.ordeal.assess.input.UserFile;
@@ -12,11 +13,13 @@ import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.evidence.ProxyChecks;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Quantity;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -132,6 +135,26 @@ public final class ClusterSettings {
                     .stream());
     return Stream.concat(parameter(name).stream(), local)
         .anyMatch(value -> value.matches("(?i)off|false|no|0"));
+  }
+
+  /**
+   * The file of a node on which a key of the section {@code postgresql} passes a test that it fails
+   * on another node. Advice sets it on all nodes.
+   *
+   * @param usual the default
+   */
+  public Optional<Path> oddNode(String path, String usual, Predicate<String> test) {
+    Map<Path, String> values =
+        NodeFiles.values(subject.files(), path.substring("postgresql.".length()), usual);
+    // A container fills in a placeholder.
+    values.values().removeIf(value -> value.contains("$"));
+    return advised(Setting.Place.DYNAMIC, path).isPresent()
+            || values.values().stream().allMatch(test)
+        ? Optional.empty()
+        : values.entrySet().stream()
+            .filter(node -> test.test(node.getValue()))
+            .map(Map.Entry::getKey)
+            .findFirst();
   }
 
   /** A size parameter of PostgreSQL whose unit is the megabyte. */

@@ -73,13 +73,16 @@ public record Situation(
         .map(text -> Integer.valueOf(text.replaceFirst("\\..*", "")));
   }
 
-  /** As a run has observed them, or else as the files have them. */
+  /**
+   * As a run has observed them, or else as the plan has them, which are no basis for advice unless
+   * they {@link #areTimingsKnown are known}.
+   */
   public Timings timings() {
     return settings.timings(results.isEmpty() ? Timings.of(plan()) : results.getFirst().timings());
   }
 
   /** Only Ordeal's own environments have them before a run. */
-  private boolean areTimingsKnown() {
+  public boolean areTimingsKnown() {
     return has(Capability.MANAGED_SETTINGS)
         || results.stream().anyMatch(result -> result.worstCase().isPresent());
   }

@@ -2,7 +2,6 @@ package dev.ordeal.assess.input;
 
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.ForeignParameters;
-import dev.ordeal.environment.configuration.HaproxyServer;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniKeys;
@@ -14,9 +13,11 @@ import dev.ordeal.yaml.JsonWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,6 +33,10 @@ final class DerivedEnvironment {
 
   final ObjectNode keys = JsonMapper.shared().createObjectNode();
   final List<String> assumptions = new ArrayList<>();
+
+  /** Those on which a review does not rest. */
+  final Set<String> onCopy = new HashSet<>();
+
   private final List<UserFile> nodes;
   private final ClusterFacts facts;
 
@@ -61,11 +66,16 @@ final class DerivedEnvironment {
     tags(files);
   }
 
+  private void assumeForCopy(String text) {
+    assumptions.add(text);
+    onCopy.add(text);
+  }
+
   private void tags(List<UserFile> files) {
     int count =
         UserFile.ofKind(files, Kind.HAPROXY).stream()
-            .flatMap(file -> file.writes().stream())
-            .map(writes -> HaproxyServer.of(writes).size())
+            .map(file -> file.machines().size())
+            .filter(machines -> machines > 0)
             .findFirst()
             .orElse(keys.path("nodes").asInt(USUAL_MEMBERS));
     Map<String, UserFile> byNode = NodeFiles.byNode(files, count);
@@ -73,7 +83,7 @@ final class DerivedEnvironment {
       ObjectNode tags = NodeFiles.tags(file, byNode);
       if (!tags.isEmpty()) {
         keys.withObject("/agent/tags").set(node, tags);
-        assumptions.add("%s has the tags of %s".formatted(node, file.path()));
+        assumeForCopy("%s has the tags of %s".formatted(node, file.path()));
       }
     });
   }
@@ -124,7 +134,7 @@ final class DerivedEnvironment {
         .proxies()
         .ifPresentOrElse(
             count -> keys.withObjectProperty("proxy").put("count", count),
-            () -> assumptions.add("one HAProxy; correct it with --proxies"));
+            () -> assumeForCopy("one HAProxy; correct it with --proxies"));
     if (facts.pooler().orElse(false)) {
       keys.put("pooler", true);
       assumptions.add("PgBouncer on each node, in transaction mode; correct it with --pooler");
@@ -145,14 +155,14 @@ final class DerivedEnvironment {
     String kind = section.flatMap(PatroniStore::kind).orElse(StoreKind.DEFAULT.product());
     int members = facts.storeMembers().orElse(USUAL_MEMBERS);
     keys.putObject("store").put("kind", kind).put("members", members).put("timers", "default");
-    assumptions.add(
+    assumeForCopy(
         section.isEmpty()
             ? kind
                 + " with its default timers, since the files name none of etcd, ZooKeeper and"
                 + " Consul"
             : kind + " has its default timers; an environment file can set others");
     if (facts.storeMembers().isEmpty()) {
-      assumptions.add(
+      assumeForCopy(
           "the store has %d members, since the files do not list them; correct it with --store-members"
               .formatted(members));
     }
@@ -169,7 +179,7 @@ final class DerivedEnvironment {
           "PostgreSQL %d, since the paths name no version; correct it with --postgresql-version"
               .formatted(version));
     } else if (available != version) {
-      assumptions.add(
+      assumeForCopy(
           "PostgreSQL %d, the closest to %d that Ordeal can run".formatted(available, version));
     }
     facts

@@ -2,19 +2,23 @@ package dev.ordeal.assess.input;
 
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.PatroniFile;
+import dev.ordeal.environment.configuration.PatroniYaml;
 import dev.ordeal.yaml.JsonWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tells which of Patroni's files stands for which node of the copy. */
-final class NodeFiles {
+public final class NodeFiles {
   private NodeFiles() {}
 
   /** The file whose dynamic configuration counts. */
@@ -26,6 +30,23 @@ final class NodeFiles {
             nodes.stream())
         .flatMap(each -> each)
         .findFirst();
+  }
+
+  /**
+   * The value in effect on each node, in lower case, of a key of the section {@code postgresql}.
+   *
+   * @param usual for a node without that key
+   */
+  public static SequencedMap<Path, String> values(List<UserFile> files, String key, String usual) {
+    SequencedMap<Path, String> values = new LinkedHashMap<>();
+    for (UserFile node : UserFile.ofKind(files, Kind.PATRONI)) {
+      dynamicSource(files)
+          .flatMap(UserFile::patroni)
+          .flatMap(dynamic -> node.patroni().map(own -> own.postgresqlWith(dynamic)))
+          .map(section -> PatroniYaml.text(section, key).orElse(usual))
+          .ifPresent(value -> values.put(node.path(), value.toLowerCase(Locale.ROOT)));
+    }
+    return values;
   }
 
   /** A file gets the node of its own name, or else the first that is free. */

@@ -106,6 +106,7 @@ public record PatchedCopy(Path environment, Optional<String> reconfigure) {
                     each.files(),
                     each.assumptions(),
                     each.notes(),
+                    each.onCopy(),
                     each.facts(),
                     each.unapplied())));
   }

@@ -226,6 +226,7 @@ public final class ReportedCluster {
                 each.files(),
                 Stream.concat(assumption, each.assumptions().stream()).toList(),
                 each.notes(),
+                each.onCopy(),
                 each.facts(),
                 each.unapplied()));
   }

@@ -2,7 +2,6 @@ package dev.ordeal.assess.input;
 
 import com.google.common.net.HostAndPort;
 import dev.ordeal.assess.input.UserFile.Kind;
-import dev.ordeal.environment.configuration.HaproxyServer;
 import dev.ordeal.environment.configuration.WrittenAddress;
 import dev.ordeal.yaml.Problems;
 import java.util.Collections;
@@ -15,10 +14,6 @@ import java.util.stream.Stream;
 /** Checks that the configuration files given to {@code assess} describe the same cluster. */
 public final class SameClusterCheck {
   private static final Pattern REMOTE_ADDRESS = Pattern.compile("(?!127\\.|0\\.)\\d+(\\.\\d+){3}");
-
-  /** All nodes of the copy get the local settings of one file. */
-  private static final List<String> DECISIVE =
-      List.of("postgresql.parameters.synchronous_commit", "postgresql.use_pg_rewind");
 
   private SameClusterCheck() {}
 
@@ -48,11 +43,6 @@ public final class SameClusterCheck {
             "this is another cluster than `%s` in %s"
                 .formatted(one.json("scope").asString(""), one.path()),
             "assess one cluster at a time");
-      } else if (DECISIVE.stream().anyMatch(key -> !one.json(key).equals(other.json(key)))) {
-        problems.add(
-            other.position("postgresql"),
-            "`synchronous_commit` or `use_pg_rewind` differs from " + one.path(),
-            "make them equal, or assess each file by itself");
       } else if (!one.json("bootstrap.dcs").equals(other.json("bootstrap.dcs"))) {
         problems.note(
             "`bootstrap.dcs` differs between %s and %s; `patronictl show-config` prints what is in effect"
@@ -81,17 +71,14 @@ public final class SameClusterCheck {
             .map(address -> address.map(HostAndPort::getHost).orElse(""))
             .toList();
     List<String> servers =
-        haproxy.writes().stream()
-            .flatMap(section -> HaproxyServer.of(section).stream())
-            .map(server -> server.address().host())
-            .toList();
+        haproxy.machines().stream().map(server -> server.address().host()).toList();
     if (!servers.isEmpty()
         && Collections.disjoint(own, servers)
         && Stream.concat(own.stream(), servers.stream())
             .allMatch(REMOTE_ADDRESS.asMatchPredicate())) {
       problems.add(
           patroni.position("postgresql.connect_address"),
-          "%s is not among the servers for writes in %s".formatted(own.getFirst(), haproxy.path()),
+          "%s is not among the servers in %s".formatted(own.getFirst(), haproxy.path()),
           "use the files of one cluster");
     }
   }

@@ -4,6 +4,7 @@ import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniFile;
+import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -19,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -34,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param files those that advice can change
  * @param assumptions what the files did not tell
  * @param notes what was imported, replaced and left out
+ * @param onCopy those assumptions and notes that matter only if a copy runs
  * @param facts what the options state, or else the files show
  */
 public record Subject(
@@ -42,6 +46,7 @@ public record Subject(
     List<UserFile> files,
     List<String> assumptions,
     List<String> notes,
+    Set<String> onCopy,
     ClusterFacts facts,
     List<UnappliedSetting> unapplied) {
   public static final String FILE = "environment.yaml";
@@ -67,6 +72,8 @@ public record Subject(
                 files,
                 derived.assumptions,
                 problems.notes(),
+                Stream.concat(derived.onCopy.stream(), problems.notesOnCopy().stream())
+                    .collect(Collectors.toSet()),
                 facts,
                 UnappliedSettings.of(files, plan, facts)));
   }
@@ -110,6 +117,7 @@ public record Subject(
               files,
               List.of(),
               problems.notes(),
+              problems.notesOnCopy(),
               facts,
               UnappliedSettings.of(files, plan, facts));
         })
@@ -125,24 +133,25 @@ public record Subject(
         .dumpToString(JsonMapper.shared().convertValue(keys, Map.class));
   }
 
-  /** Patroni's {@code scope}, or else the name of the files' folder or of the environment. */
+  /** Its {@link #ownName}, or else the name of the folder with its files. */
   public String name() {
+    return ownName()
+        .orElseGet(() -> {
+          Path file =
+              plan.kind() instanceof ComposePlan compose ? compose.file() : files.getFirst().path();
+          return String.valueOf(file.toAbsolutePath().normalize().resolveSibling("").getFileName());
+        });
+  }
+
+  /** Patroni's {@code scope}, or else the name of an environment that the user has written. */
+  public Optional<String> ownName() {
+    boolean isAdopted = plan.kind() instanceof ComposePlan && environment.endsWith(FILE);
     return files.stream()
         .filter(file -> file.kind() == Kind.PATRONI)
         .map(file -> file.json("scope").asString(""))
         .filter(scope -> !scope.isBlank())
         .findFirst()
-        .orElseGet(() ->
-            isDerived()
-                ? String.valueOf(
-                    files
-                        .getFirst()
-                        .path()
-                        .toAbsolutePath()
-                        .normalize()
-                        .resolveSibling("")
-                        .getFileName())
-                : plan.name());
+        .or(() -> Optional.of(plan.name()).filter(_ -> !isDerived() && !isAdopted));
   }
 
   /** The settings on which a failure depends, and which the copy lacks. */

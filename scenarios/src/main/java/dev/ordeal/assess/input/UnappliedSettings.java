@@ -14,6 +14,7 @@ import static dev.ordeal.assess.failures.StandardFailure.SWITCHOVER;
 
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.UserFile.Kind;
+import dev.ordeal.environment.SynchronousCommit;
 import dev.ordeal.environment.configuration.ForeignParameters;
 import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniKeys;
@@ -79,7 +80,7 @@ final class UnappliedSettings {
     }
 
     all.cascading(nodes);
-    all.differences(sections);
+    all.differences(files, sections);
     all.facts(facts);
     return all.found.stream().distinct().toList();
   }
@@ -149,7 +150,7 @@ final class UnappliedSettings {
     }
   }
 
-  private void differences(List<LocatedNode.Mapping> sections) {
+  private void differences(List<UserFile> files, List<LocatedNode.Mapping> sections) {
     Stream<String> parameters =
         sections.stream()
             .flatMap(section ->
@@ -166,21 +167,37 @@ final class UnappliedSettings {
             add(
                 "postgresql." + key,
                 "it differs between your nodes, but all nodes of the copy have the same value",
-                key.matches("remove_data.*|.*\\.(fsync|full_page_writes|wal_.*_(timeout|interval))")
+                differsInFailover(files, key)
+                        || key.matches(
+                            "remove_data.*|.*\\.(fsync|full_page_writes|wal_.*_(timeout|interval))")
                     ? NEEDING_STANDBYS
                     : List.of()));
+  }
+
+  /** Such as {@code on} and {@code local}, but not {@code on} and the default. */
+  private static boolean differsInFailover(List<UserFile> files, String key) {
+    Stream<Boolean> effects =
+        switch ("postgresql." + key) {
+          case UnappliedSetting.SYNCHRONOUS_COMMIT ->
+              NodeFiles.values(files, key, "on").values().stream()
+                  .map(value -> SynchronousCommit.of(value).waitsForStandbys());
+          case UnappliedSetting.REWIND ->
+              NodeFiles.values(files, key, "false").values().stream().map(PatroniModes::isTrue);
+          default -> Stream.empty();
+        };
+    return effects.distinct().count() > 1;
   }
 
   private void facts(ClusterFacts facts) {
     if (facts.storeMembers().isEmpty()) {
       add(
-          "the size of the store",
+          UnappliedSetting.STORE_SIZE,
           "the files do not tell it; state it with --store-members",
           List.of(HOST_LOSS));
     }
     if (facts.proxies().isEmpty()) {
       add(
-          "the number of proxies",
+          UnappliedSetting.PROXIES,
           "the files do not tell it; state it with --proxies",
           List.of(PROXY_LOSS));
     }
@@ -196,7 +213,7 @@ final class UnappliedSettings {
     }
     if (facts.dataChecksums().isEmpty() && !plan.logsHints()) {
       add(
-          "data checksums",
+          UnappliedSetting.CHECKSUMS,
           "pg_rewind needs them without wal_log_hints, and the files do not tell; state it with"
               + " --data-checksums",
           PROMOTING);

@@ -2,7 +2,9 @@ package dev.ordeal.assess.input;
 
 import dev.ordeal.environment.configuration.HaproxyFile;
 import dev.ordeal.environment.configuration.HaproxyFile.Section;
+import dev.ordeal.environment.configuration.HaproxyNodes;
 import dev.ordeal.environment.configuration.HaproxyRoles;
+import dev.ordeal.environment.configuration.HaproxyServer;
 import dev.ordeal.environment.configuration.PatroniFile;
 import dev.ordeal.environment.configuration.PatroniYaml;
 import dev.ordeal.environment.plan.EnvironmentReader;
@@ -151,6 +153,14 @@ public record UserFile(
   /** HAProxy's section for writes. */
   public Optional<Section> writes() {
     return HaproxyRoles.writes(sections);
+  }
+
+  /** One server for each node of an haproxy.cfg, also for those that only serve reads. */
+  List<HaproxyServer> machines() {
+    return writes()
+        .map(writes -> HaproxyNodes.of(writes, HaproxyRoles.reads(sections, writes), List.of()))
+        .map(HaproxyNodes::machines)
+        .orElse(List.of());
   }
 
   /** The values of {@code maxconn} in an haproxy.cfg that can limit the clients' writes. */

@@ -7,7 +7,9 @@ import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Setting;
+import dev.ordeal.environment.SynchronousCommit;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Synchronous mode protects only commits that wait for a standby to flush them. */
 final class LocalCommits implements AdviceRule {
@@ -15,20 +17,33 @@ final class LocalCommits implements AdviceRule {
 
   @Override
   public Optional<RuleResult> diagnose(Situation situation) {
-    String value = situation.settings().parameter(NAME).orElse("on");
-    boolean isSynchronous = situation.commitMode().isSynchronous();
-    if (value.equals("remote_write")) {
-      return diagnosis("`synchronous_commit: remote_write` does not wait for a standby's disk")
-          .risking(
-              "When the primary and its standby lose power together, acknowledged writes are lost",
-              situation.objective().allowsNoLoss(),
-              "no standard failure cuts the power of two nodes")
-          .when(isSynchronous);
-    }
-    return diagnosis("`synchronous_commit` does not wait for a standby")
-        .predicting(Harm.LOST_WRITES, StandardFailure.LAGGING_REPLICATION)
-        .explaining(finding -> finding.harm() == Harm.LOST_WRITES)
-        .when(value.equals("local") || situation.settings().isOff(NAME));
+    return where(situation, value -> !SynchronousCommit.of(value).waitsForStandbys())
+        .or(() -> Optional.of("").filter(_ -> situation.settings().isOff(NAME)))
+        .map(node ->
+            diagnosis("`synchronous_commit` does not wait for a standby" + node)
+                .predicting(Harm.LOST_WRITES, StandardFailure.LAGGING_REPLICATION)
+                .explaining(finding -> finding.harm() == Harm.LOST_WRITES))
+        .or(() ->
+            where(situation, "remote_write"::equals)
+                .filter(_ -> situation.commitMode().isSynchronous())
+                .map(node ->
+                    diagnosis(
+                            "`synchronous_commit: remote_write` does not wait for a standby's disk"
+                                + node)
+                        .risking(
+                            "When the primary and its standby lose power together, acknowledged"
+                                + " writes are lost",
+                            situation.objective().allowsNoLoss(),
+                            "no standard failure cuts the power of two nodes")));
+  }
+
+  /** Present if any node has such a value; it names the node unless all have. */
+  private static Optional<String> where(Situation situation, Predicate<String> test) {
+    return situation
+        .settings()
+        .oddNode("postgresql.parameters." + NAME, "on", test)
+        .map(file -> " on the node of " + file)
+        .or(() -> situation.settings().parameter(NAME).filter(test).map(_ -> ""));
   }
 
   private static RuleResult diagnosis(String cause) {

@@ -29,21 +29,30 @@ final class LongStartTimeout implements AdviceRule {
         : current;
   }
 
+  /** To set a timeout, with its value only if the times from which that follows are known. */
+  static Advice advice(Situation situation, String cause, String price, Setting timeout) {
+    return situation.areTimingsKnown()
+        ? new Advice(
+            cause, "Set `%s: %s`.".formatted(timeout.name(), timeout.value()), price, timeout)
+        : new Advice(
+            cause,
+            "Set `%s` below the RTO. By how much is unknown until a run has shown the times of the agent and the proxy."
+                .formatted(timeout.name()),
+            price);
+  }
+
   @Override
   public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
     String key = key(situation, "start");
     long timeout = settings.number(key).orElse(USUAL);
-    double rest =
-        situation
-            .timings()
-            .worstCase(StandardFailure.SERVER_CRASH, situation.commitMode())
-            .orElseThrow();
+    // The timeout alone can exceed the RTO.
+    double rest = situation.worstCase(StandardFailure.SERVER_CRASH).orElse(0.0);
     long advised = (long) (situation.objective().rto().orElse(0.0) - rest);
     return RuleResult.of(
-            new Advice(
+            advice(
+                situation,
                 "Patroni waits for the `%s` of %d s".formatted(key, timeout),
-                "Set `%s: %d`.".formatted(key, advised),
                 "A crash whose recovery takes longer causes a failover"
                     + (situation.commitMode().isSynchronous() ? "." : ", which can lose writes."),
                 Setting.dynamic(key, advised)))

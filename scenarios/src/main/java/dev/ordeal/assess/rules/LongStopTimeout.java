@@ -1,6 +1,5 @@
 package dev.ordeal.assess.rules;
 
-import dev.ordeal.assess.advice.Advice;
 import dev.ordeal.assess.advice.AdviceRule;
 import dev.ordeal.assess.advice.ClusterSettings;
 import dev.ordeal.assess.advice.RuleResult;
@@ -20,18 +19,14 @@ final class LongStopTimeout implements AdviceRule {
     ClusterSettings settings = situation.settings();
     String key = LongStartTimeout.key(situation, "stop");
     long timeout = settings.number(key).orElse(0L);
-    double rest =
-        situation
-            .timings()
-            .worstCase(StandardFailure.SWITCHOVER, situation.commitMode())
-            .orElseThrow();
+    double rest = situation.worstCase(StandardFailure.SWITCHOVER).orElse(0.0);
     long advised = (long) (situation.objective().rto().orElse(0.0) - rest);
     return RuleResult.of(
-            new Advice(
+            LongStartTimeout.advice(
+                situation,
                 timeout > 0
                     ? "Patroni waits for the `%s` of %d s".formatted(key, timeout)
                     : "no `%s` ends the wait".formatted(key),
-                "Set `%s: %d`.".formatted(key, advised),
                 "A shutdown that takes longer ends in a crash, which loses no synchronous commit.",
                 Setting.dynamic(key, advised)))
         .warning(

@@ -7,7 +7,9 @@ import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Setting;
+import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.promises.Capability;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** A former primary has WAL that its successor lacks, and cannot follow it without a rewind. */
@@ -29,9 +31,13 @@ final class NoRewind implements AdviceRule {
 
   @Override
   public Optional<RuleResult> diagnose(Situation situation) {
+    Optional<Path> odd =
+        situation.settings().oddNode(KEY, "false", value -> !PatroniModes.isTrue(value));
     return notRewound(
             new Advice(
-                situation.presumably("the old primary cannot rejoin without `use_pg_rewind`"),
+                situation.presumably(
+                    "the old primary cannot rejoin without `use_pg_rewind`"
+                        + odd.map(file -> " on the node of " + file).orElse("")),
                 "Set `postgresql.use_pg_rewind: true`.",
                 "A rewind discards the commits that only the old primary has.",
                 Setting.dynamic(KEY, true)))
@@ -39,7 +45,7 @@ final class NoRewind implements AdviceRule {
         .when(
             situation.isConfigurable()
                 && situation.has(Capability.REPLICA)
-                && !situation.settings().isOn(KEY));
+                && (odd.isPresent() || !situation.settings().isOn(KEY)));
   }
 
   @Override

@@ -42,6 +42,7 @@ public final class Rules {
         new WrongPort(),
         new MissingServer(),
         new WrongReadCheck(),
+        new IgnoredLagLimit(),
         new LowConnectionLimit(),
         new HighConnectionLimit(),
         new ShortSessionTimeout(),

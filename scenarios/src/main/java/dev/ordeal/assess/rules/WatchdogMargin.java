@@ -64,7 +64,7 @@ final class WatchdogMargin implements AdviceRule {
                   NoWatchdog.NO_DEVICE));
     }
     return slack(situation, times)
-        .filter(slack -> slack <= 1)
+        .filter(slack -> situation.areTimingsKnown() && slack <= 1)
         .map(slack ->
             diagnosis(
                     "`safety_margin` leaves the watchdog %s for a cycle of %s"

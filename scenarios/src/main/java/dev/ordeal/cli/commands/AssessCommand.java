@@ -32,6 +32,7 @@ import dev.ordeal.evidence.Sha256;
 import dev.ordeal.evidence.UnreadableEvidence;
 import dev.ordeal.live.existing.PatroniApi;
 import dev.ordeal.terminal.ExitCode;
+import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.FolderLock;
 import dev.ordeal.trials.Folders;
 import dev.ordeal.world.AtomicFile;
@@ -162,6 +163,9 @@ public final class AssessCommand extends Subcommand {
     try {
       Optional<Subject> subject = subject(input, folder, problems);
       requireNone(problems);
+      earlier
+          .flatMap(Assessment::series)
+          .ifPresent(series -> requireSameCluster(series.cluster(), subject.orElseThrow()));
       assessor = new Assessor(subject.orElseThrow(), request, folder, world);
       if (request.depth() == Assessor.Depth.REVIEW) {
         Assessment review = assessor.review();
@@ -206,6 +210,24 @@ public final class AssessCommand extends Subcommand {
     } catch (CancellationException interrupted) {
       return ExitCode.COULD_NOT_RUN;
     }
+  }
+
+  /** The name of a folder proves nothing, since it differs between two checkouts. */
+  private void requireSameCluster(String before, Subject subject) {
+    if (before.equals(subject.name())) {
+      return;
+    }
+    if (subject.ownName().isPresent()) {
+      throw invalidInput(
+          TerminalText.line(
+              "--baseline: it is of the cluster `%s`, not of `%s`; use an assessment of this cluster"
+                  .formatted(before, subject.name())));
+    }
+    err()
+        .println(
+            TerminalText.line(
+                "note: the baseline is that of `%s`; without a `scope`, the files do not tell whether this is the same cluster"
+                    .formatted(before)));
   }
 
   private void requireNone(Problems problems) {

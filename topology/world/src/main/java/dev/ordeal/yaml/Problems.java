@@ -2,10 +2,12 @@ package dev.ordeal.yaml;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 
 /**
  * Collects all problems of a file, so that its author sees them at once, and notes on how it was
@@ -14,6 +16,7 @@ import java.util.SequencedSet;
 public final class Problems {
   private final List<Problem> found = new ArrayList<>();
   private final SequencedSet<String> notes = new LinkedHashSet<>();
+  private final Set<String> notesOnCopy = new HashSet<>();
 
   /**
    * Notes a problem.
@@ -38,6 +41,17 @@ public final class Problems {
   /** Notes something that is not an error, but that the file's author should know. */
   public void note(String text) {
     notes.add(text);
+  }
+
+  /** A note on how an environment differs from the user's files, which matters only if it runs. */
+  public void noteOnCopy(String text) {
+    note(text);
+    notesOnCopy.add(text);
+  }
+
+  /** Those of {@link #notes} that came from {@link #noteOnCopy}. */
+  public Set<String> notesOnCopy() {
+    return Set.copyOf(notesOnCopy);
   }
 
   /** All distinct notes, in their order. */

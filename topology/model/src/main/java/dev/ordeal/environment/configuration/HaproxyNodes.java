@@ -31,7 +31,7 @@ public record HaproxyNodes(List<HaproxyServer> machines, List<Integer> indexes) 
   /**
    * @param names the nodes' names, if the environment file gives any
    */
-  static HaproxyNodes of(Section writes, Optional<Section> reads, List<String> names) {
+  public static HaproxyNodes of(Section writes, Optional<Section> reads, List<String> names) {
     List<HaproxyServer> forWrites = HaproxyServer.of(writes);
     List<HaproxyServer> machines = new ArrayList<>(forWrites);
     reads.ifPresent(section ->

@@ -106,7 +106,7 @@ final class HaproxyReader {
     reader.describe(model);
     reader.describeReplacements();
     reader.describeRemovals(isolation.removed());
-    reader.result.add(
+    reader.result.interpret(
         "decided for Ordeal's HAProxy " + HaproxyConditions.VERSION,
         unknowns.stream().map(each -> "the condition in line " + each.position().line()).toList());
     reader.describeWarnings(model);
@@ -237,8 +237,15 @@ final class HaproxyReader {
                 .map(side -> ", `%s` for reads".formatted(side.backend().name()))
                 .orElse(""));
     if (backend.last("server-template").isEmpty()) {
-      String count = Integer.toString(route.nodes().machines().size());
-      result.take("nodes", backend.servers().getFirst().position(), count, "servers " + count);
+      int all = route.nodes().machines().size();
+      int forWrites = HaproxyServer.of(backend).size();
+      result.take(
+          "nodes",
+          backend.servers().getFirst().position(),
+          Integer.toString(all),
+          "servers "
+              + forWrites
+              + (all > forWrites ? " and " + (all - forWrites) + " only for reads" : ""));
     }
     if (route.leadsToPooler()) {
       result.take("pooler", backend.position(), "true", "a pooler on each node");
@@ -279,6 +286,7 @@ final class HaproxyReader {
           .reads()
           .request()
           .lag()
+          .filter(_ -> model.reads().request().ignoredLag().isEmpty())
           .ifPresent(lag -> result.describe("proxy.maximum-lag", "lag " + lag));
     }
   }

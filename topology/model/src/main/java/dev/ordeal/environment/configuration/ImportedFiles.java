@@ -84,7 +84,7 @@ public final class ImportedFiles {
         merged = Mappings.without(merged, group, KEY::equals);
         Optional<ImportedSettings> imported = imported(written, group, path.get(), problems);
         if (imported.isPresent()) {
-          imported.get().notes(new WrittenEnvironment(written)).forEach(problems::note);
+          imported.get().report(new WrittenEnvironment(written), problems);
           merged = Mappings.merged(merged, settings(imported.get(), written));
           proxy = group.equals(PROXY) ? imported.get().proxy() : proxy;
         }

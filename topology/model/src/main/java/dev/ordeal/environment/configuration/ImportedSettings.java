@@ -2,8 +2,10 @@ package dev.ordeal.environment.configuration;
 
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What was imported from one configuration file: settings under the keys of environment files, each
@@ -21,6 +25,7 @@ final class ImportedSettings {
   private final SequencedMap<String, LocatedNode> settings = new LinkedHashMap<>();
   private final SequencedMap<String, String> taken = new LinkedHashMap<>();
   private final SequencedMap<String, SequencedSet<String>> others = new LinkedHashMap<>();
+  private final Set<String> readings = new HashSet<>();
   private Optional<ImportedProxy> proxy = Optional.empty();
   private final List<String> warnings = new ArrayList<>();
 
@@ -74,7 +79,13 @@ final class ImportedSettings {
     add("ignored", names);
   }
 
-  /** Adds {@code names} to the note that begins with {@code heading}. */
+  /** Like {@link #add}, for a note on how the file was read, which matters even if nothing runs. */
+  void interpret(String heading, Collection<String> names) {
+    readings.add(heading);
+    add(heading, names);
+  }
+
+  /** Adds {@code names} to the note on the copy that begins with {@code heading}. */
   void add(String heading, Collection<String> names) {
     others.computeIfAbsent(heading, _ -> new LinkedHashSet<>()).addAll(names);
   }
@@ -110,26 +121,26 @@ final class ImportedSettings {
   }
 
   /**
-   * One line for what was imported, and one for each other heading.
+   * Notes one line for what was imported, and one for each other heading.
    *
    * @param environment the environment file, whose own keys win
    */
-  List<String> notes(WrittenEnvironment environment) {
-    List<String> lines = new ArrayList<>(warnings);
+  void report(WrittenEnvironment environment, Problems problems) {
+    warnings.forEach(problems::note);
     add(
-        lines,
+        problems::note,
         "imported",
         taken.entrySet().stream()
             .filter(entry -> !entry.getValue().isEmpty() && !environment.sets(entry.getKey()))
             .map(Map.Entry::getValue)
             .toList());
-    others.forEach((heading, names) -> add(lines, heading, names));
-    return lines;
+    others.forEach((heading, names) ->
+        add(readings.contains(heading) ? problems::note : problems::noteOnCopy, heading, names));
   }
 
-  private void add(List<String> lines, String what, Collection<String> names) {
+  private void add(Consumer<String> lines, String what, Collection<String> names) {
     if (!names.isEmpty()) {
-      lines.add(start.file() + ": " + what + ": " + String.join(", ", names));
+      lines.accept(start.file() + ": " + what + ": " + String.join(", ", names));
     }
   }
 }

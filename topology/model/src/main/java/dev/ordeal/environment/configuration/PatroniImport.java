@@ -114,7 +114,7 @@ final class PatroniImport {
       // Before 4.0.0 the default for Citus is true, and the word quorum is not true.
       word = Boolean.toString(root.at(file.pathOf("synchronous_mode")).isEmpty());
       replication = PatroniModes.replication(word, strict);
-      result.add(
+      result.interpret(
           "adjusted as Patroni does",
           List.of("synchronous_mode from quorum to " + word + " (Patroni 3 has no quorum mode)"));
     }

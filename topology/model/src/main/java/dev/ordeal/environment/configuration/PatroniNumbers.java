@@ -54,7 +54,7 @@ final class PatroniNumbers {
   private void takeTime(String path, String key, long written, long used) {
     result.take(path, position(key), used + "s", key + " " + used);
     if (used != written && !environment.sets(path)) {
-      result.add(
+      result.interpret(
           "adjusted as Patroni does", List.of("%s from %d to %d".formatted(key, written, used)));
     }
   }
@@ -73,7 +73,7 @@ final class PatroniNumbers {
     Optional<Long> number = file.number(key, usual);
     if (number.isEmpty()) {
       String text = file.setting(key).orElse("its value");
-      result.add(
+      result.interpret(
           "adjusted as Patroni does",
           List.of(
               "%s from %s to %d (it takes %s)"

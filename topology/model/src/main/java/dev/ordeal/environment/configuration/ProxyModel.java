@@ -66,6 +66,10 @@ public record ProxyModel(Listener writes, Listener reads, List<Unsimulated> unsi
     public static final Request FOR_REPLICAS = new Request("/replica", List.of(200));
     private static final Pattern LAG = Pattern.compile("(?<=[?&])lag=([^&]*)&?");
 
+    /** What Patroni's {@code parse_int} accepts as bytes. The case of the unit matters. */
+    private static final Pattern SIZE =
+        Pattern.compile("[-+]?(0x\\p{XDigit}+|\\d*\\.?\\d+([eE][-+]?\\d+)?)(\\+|%20)*([kMGT]?B)?");
+
     public Request {
       passing = List.copyOf(passing);
     }
@@ -75,9 +79,16 @@ public record ProxyModel(Listener writes, Listener reads, List<Unsimulated> unsi
       return LAG.matcher(path).results().map(found -> found.group(1)).findFirst();
     }
 
+    /** The value of {@code lag} if the agents ignore it as invalid. */
+    public Optional<String> ignoredLag() {
+      return lag().filter(SIZE.asMatchPredicate().negate());
+    }
+
     /** The limit on the lag; 0 if there is none, or one that the agents ignore as invalid. */
     public long lagBytes() {
       return lag()
+          .filter(SIZE.asMatchPredicate())
+          .map(size -> size.replaceAll("\\+|%20", ""))
           .flatMap(size -> Quantity.size(size.matches("\\d+") ? size + "B" : size))
           .orElse(0L);
     }
