@@ -92,8 +92,8 @@ public final class ObserveCommand extends Subcommand {
             .toList();
     checkTime("--for", time);
     Optional.ofNullable(rto).ifPresent(text -> checkTime("--rto", text));
-    if (servers.size() == 1 || (patroni != null && !servers.isEmpty())) {
-      errors.add("--node: name all nodes of the cluster, or use --patroni instead");
+    if (patroni != null && !servers.isEmpty()) {
+      errors.add("--node: --patroni already tells the nodes; use only one of them");
     }
     runs.check(errors);
     errors.addAll(resultFiles.problems());
