@@ -50,9 +50,9 @@ build() {
   echo "ordeal: built in $((SECONDS - started)) s" >&2
 }
 
-# Runs a review and a simulated scenario to record the JVM's startup cache. It is valid only for the same JVM and
-# jars; without it, startup is merely slower. Method profiles are not recorded, because profiles from a single
-# run make long simulations 25 % slower.
+# Runs a review and a simulated scenario, and loads the classes for containers, to record the JVM's startup cache.
+# It is valid only for the same JVM and jars; without it, startup is merely slower. Method profiles are not
+# recorded, because profiles from a single run make long simulations 25 % slower.
 rehearse() {
   local runs options
   rm -f "$cache"
