@@ -17,11 +17,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A root shell in a container, opened when needed and kept. Starting a command through the engine
- * takes a quarter of a second of CPU time, which the nodes would lack just when a fault begins.
+ * A shell in a container, opened when needed and kept. Starting a command through the engine takes
+ * a quarter of a second of CPU time, which the nodes would lack just when a fault begins.
  */
 public final class KeptShell implements AutoCloseable {
   /** Answers each line with one line: the exit code and the output. */
@@ -36,12 +38,12 @@ public final class KeptShell implements AutoCloseable {
   private final BiConsumer<InputStream, ResultCallback<Frame>> connect;
   private volatile @Nullable Attachment attachment;
 
-  KeptShell(DockerClient client, Supplier<String> container) {
+  KeptShell(DockerClient client, Supplier<String> container, String user) {
     this((input, output) -> {
       String exec =
           client
               .execCreateCmd(container.get())
-              .withUser("root")
+              .withUser(user)
               .withAttachStdin(true)
               .withAttachStdout(true)
               .withCmd("bash", "-c", LOOP)
@@ -72,6 +74,15 @@ public final class KeptShell implements AutoCloseable {
       close();
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  /** The same for a command whose arguments may contain any text. */
+  public ExecAnswer run(Duration limit, String... command) throws IOException {
+    return run(Stream.of(command).map(KeptShell::quoted).collect(Collectors.joining(" ")), limit);
+  }
+
+  private static String quoted(String word) {
+    return "$'" + word.replace("\\", "\\\\").replace("'", "\\'").replace("\n", "\\n") + "'";
   }
 
   private Attachment attached() {

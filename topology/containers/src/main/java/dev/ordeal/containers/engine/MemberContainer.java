@@ -13,12 +13,14 @@ import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.live.machine.Machine;
 import dev.ordeal.names.NodeName;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
@@ -32,6 +34,7 @@ public final class MemberContainer implements Machine {
   private final OwnNetwork network;
   private final NodeName name;
   private final GenericContainer<?> container;
+  private final Map<String, KeptShell> shells = new ConcurrentHashMap<>();
   private volatile Optional<BlockDisk> disk = Optional.empty();
   private volatile Consumer<String> companion = _ -> {};
 
@@ -101,6 +104,7 @@ public final class MemberContainer implements Machine {
     // A process that waits for a frozen disk cannot exit.
     disk.ifPresent(BlockDisk::thaw);
     network.lock().leave(this::killLocked);
+    closeShells();
     disk.ifPresent(BlockDisk::recover);
   }
 
@@ -193,7 +197,12 @@ public final class MemberContainer implements Machine {
       // It has stopped already.
     }
     network.lock().markEnding(id());
+    closeShells();
     disk.ifPresent(BlockDisk::recover);
+  }
+
+  private void closeShells() {
+    shells.values().forEach(KeptShell::close);
   }
 
   /**
@@ -276,7 +285,17 @@ public final class MemberContainer implements Machine {
 
   /** For short commands that are repeated; the container needs Bash. */
   public KeptShell shell() {
-    return new KeptShell(client(), this::id);
+    return new KeptShell(client(), this::id, "root");
+  }
+
+  /**
+   * As {@link #exec}, but through a shell that ends with the container, and so with the errors
+   * among the output, on one line.
+   */
+  public ExecAnswer execInShell(String user, Duration limit, String... command) throws IOException {
+    return shells
+        .computeIfAbsent(user, _ -> new KeptShell(client(), this::id, user))
+        .run(limit, command);
   }
 
   InspectContainerResponse inspect() {
@@ -295,6 +314,7 @@ public final class MemberContainer implements Machine {
     if (!wasCreated()) {
       return;
     }
+    closeShells();
     leave();
     engine.remove(id());
   }

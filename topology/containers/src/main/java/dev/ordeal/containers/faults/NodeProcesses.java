@@ -36,24 +36,24 @@ public record NodeProcesses(MemberContainer node) implements Processes {
 
   @Override
   public boolean runs(String pid) throws IOException {
-    String script = "read -r _ _ state _ <\"/proc/$1/stat\"; echo \"${state:-Z}\"";
-    return !run("bash", "-c", script, "runs", pid).checkedOutput().strip().equals("Z");
+    String script = "read -r _ _ state _ 2>/dev/null <\"/proc/$1/stat\"; echo \"${state:-Z}\"";
+    return !runQuickly("bash", "-c", script, "runs", pid).checkedOutput().strip().equals("Z");
   }
 
   @Override
   public String state(String pid) throws IOException {
     String script = "read -r _ _ state _ <\"/proc/$1/stat\" && echo \"$state\"";
-    return run("bash", "-c", script, "state", pid).checkedOutput().strip();
+    return runQuickly("bash", "-c", script, "state", pid).checkedOutput().strip();
   }
 
   @Override
   public void signal(String name, String pid) throws IOException {
-    run("bash", "-c", "kill -\"$1\" \"$2\"", "signal", name, pid).checkedOutput();
+    runQuickly("bash", "-c", "kill -\"$1\" \"$2\"", "signal", name, pid).checkedOutput();
   }
 
   @Override
   public void signalServer(String name, String postmaster) throws IOException {
-    run(ServerSignal.command(name, postmaster)).checkedOutput();
+    runQuickly(ServerSignal.command(name, postmaster)).checkedOutput();
   }
 
   @Override
@@ -83,6 +83,14 @@ public record NodeProcesses(MemberContainer node) implements Processes {
 
   ExecAnswer run(String... command) {
     return node.exec(USER, LIMIT, command);
+  }
+
+  /**
+   * For a signal and the check of its effect: the engine's work for a command would lengthen the
+   * outage. The engine still reports a container that does not run.
+   */
+  private ExecAnswer runQuickly(String... command) throws IOException {
+    return node.status().equals("running") ? node.execInShell(USER, LIMIT, command) : run(command);
   }
 
   /**
