@@ -1,6 +1,8 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
+import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.Capability;
@@ -14,9 +16,8 @@ import java.util.Optional;
  * Trials of one scenario under one agent with its times in one world, each with its own seed.
  *
  * @param file the scenario file
- * @param scenario the scenario under that agent, with a random delay of up to {@code ttl} before
- *     the first step, since the failover time depends on the remaining lease at the time of the
- *     fault
+ * @param scenario the scenario under that agent, with a random delay before the first step, since
+ *     the failover time depends on the remaining lease at the time of the fault
  * @param delays the delays of the simulation; empty for containers
  * @param environment the environment that was chosen instead of the scenario's own, as on the
  *     command line
@@ -30,10 +31,32 @@ public record TrialSet(
     Optional<String> store) {
   /** A scenario without a random offset in its file gets none here. */
   public static TrialSet of(Path file, Scenario scenario, Optional<SimulationDelays> delays) {
-    Duration offset =
-        scenario.offset().isZero() ? Duration.ZERO : scenario.plan().agent().timeToLive();
+    EnvironmentPlan plan = scenario.plan();
+    Duration bound = delays.isPresent() ? plan.agent().timeToLive() : longestCycle(plan);
+    Duration offset = scenario.offset().isZero() ? Duration.ZERO : bound;
     return new TrialSet(
         file, scenario.with(scenario.plan(), offset), delays, Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * The time in which the lease is renewed and every health check is made at least once; a longer
+   * delay would add only waiting. Under etcd, agents renew in each cycle. Other stores have timers
+   * of their own, and the settings of a user's cluster may differ from its plan.
+   */
+  private static Duration longestCycle(EnvironmentPlan plan) {
+    Duration timeToLive = plan.agent().timeToLive();
+    if (!plan.offers(Capability.MANAGED_SETTINGS) || plan.store().kind() != StoreKind.ETCD) {
+      return timeToLive;
+    }
+    Duration loop = plan.agent().loopWait();
+    long checkMillis =
+        plan.route().proxies().stream()
+            .mapToLong(proxy -> proxy.checkInterval().toMillis())
+            .max()
+            .orElse(0);
+    // Whole cycles of the agent, so that all their parts are equally likely.
+    Duration cycles = loop.multipliedBy(Math.max(1, Math.ceilDiv(checkMillis, loop.toMillis())));
+    return cycles.compareTo(timeToLive) < 0 ? cycles : timeToLive;
   }
 
   /** The scenario with the offset of its file, in containers or with the shipped delays. */

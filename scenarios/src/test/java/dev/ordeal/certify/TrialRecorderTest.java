@@ -28,7 +28,6 @@ final class TrialRecorderTest {
   @Test
   void the_recorded_offset_is_the_one_that_was_used() {
     Scenario written = ScenarioReader.read(FILE, new Problems()).orElseThrow();
-    // Trials draw the offset from a longer time than single runs.
     TrialSet set = TrialSet.of(FILE, written, Optional.empty());
     List<Event> events = new ArrayList<>();
     try (var series = new TrialSeries(runs, 7, Reuse.NOTHING)) {

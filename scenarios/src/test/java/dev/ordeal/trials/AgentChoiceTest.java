@@ -7,10 +7,13 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -103,10 +106,41 @@ class AgentChoiceTest {
         .returns(Duration.ZERO, Scenario::offset);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "proxy: { check-interval: 200ms } | 1",
+        "proxy: { check-interval: 2500ms } | 3",
+        "proxy: { check-interval: 8s } | 5",
+        "store: { kind: zookeeper } | 5"
+      })
+  void the_offset_of_a_trial_covers_the_cycles_of_proxy_and_store(
+      String setting, int seconds, @TempDir Path folder) throws IOException {
+    Path file = folder.resolve("offset.yaml");
+    Files.writeString(
+        file,
+        """
+        scenario: offset
+        environment: { based-on: three-nodes, %s }
+        workload: { writes: 20/s }
+        steps: [{ power-off: leader }]
+        promises: { leaders-at-once: { at-most: 1 } }
+        """
+            .formatted(setting));
+    Scenario read = ScenarioReader.read(file, problems).orElseThrow();
+
+    assertThat(TrialSet.of(file, read, Optional.empty()).scenario().offset())
+        .isEqualTo(Duration.ofSeconds(seconds));
+  }
+
   @Test
-  void the_offset_of_a_trial_ranges_over_the_whole_ttl() {
+  void the_offset_of_a_trial_ranges_over_the_time_between_two_renewals() {
     Scenario changed = under("patroni:default");
     assertThat(TrialSet.of(FILE, changed, Optional.empty()).scenario().offset())
+        .isEqualTo(Duration.ofSeconds(10));
+    assertThat(
+            TrialSet.of(FILE, changed, Optional.of(SimulationDelays.shipped())).scenario().offset())
         .isEqualTo(Duration.ofSeconds(30));
     Scenario none = changed.with(changed.plan(), Duration.ZERO);
     assertThat(TrialSet.of(FILE, none, Optional.empty()).scenario().offset()).isZero();

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
     name = "trials",
     description = {
       "Runs scenarios many times and prints the minimum, median and maximum of each measured time.",
-      "Before its first step, each trial waits a random time of up to one ttl."
+      "Before its first step, each trial waits a random time, to hit any part of a lease."
     })
 public final class TrialsCommand extends Subcommand {
   @Mixin private TrialOptions options = new TrialOptions();
