@@ -249,15 +249,27 @@ public final class ContainerEnvironment
    */
   private boolean restartOccupiedProxies() {
     List<NodeName> occupied =
-        plan.proxyNames().stream()
+        plan.route().proxies().stream()
             .filter(proxy ->
-                new RuntimeSocket(containers().addresses().of(proxy)).mayHaveClients(CALL_LIMIT))
+                new RuntimeSocket(containers().addresses().of(proxy.name()))
+                    .mayHaveClients(harmlessSessions(proxy), CALL_LIMIT))
+            .map(ProxyPlan::name)
             .toList();
     for (NodeName proxy : occupied) {
       containers().member(proxy).kill();
       containers().member(proxy).start();
     }
     return !occupied.isEmpty();
+  }
+
+  /**
+   * Such sessions belong to no server, so a few change nothing while all limits are far away. A
+   * restart takes a second.
+   */
+  private static int harmlessSessions(ProxyPlan proxy) {
+    return proxy.imported().isEmpty() && proxy.options().equals(ProxyOptions.USUAL)
+        ? proxy.options().maximumConnections() / 100
+        : 0;
   }
 
   /** The containers of the PostgreSQL nodes, in the order of the plan. */

@@ -7,11 +7,18 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.SortedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Queries HAProxy's runtime socket over TCP, at its container's own address. */
 public record RuntimeSocket(Endpoint endpoint) implements ProxyProbe {
   /** The port of the runtime socket, as in the configuration template. */
   private static final int PORT = 9999;
+
+  /** The statistics without the lines of frontends and backends. */
+  private static final String SERVERS = "show stat -1 4 -1";
+
+  private static final Pattern CONNECTIONS = Pattern.compile("(?m)^CurrConns: (\\d{1,9})$");
 
   /** The socket of a proxy that Ordeal has configured. */
   public RuntimeSocket(String address) {
@@ -20,7 +27,7 @@ public record RuntimeSocket(Endpoint endpoint) implements ProxyProbe {
 
   @Override
   public ProxyView view(Duration limit) {
-    return ProxyStatistics.view(() -> ProxyStatistics.lines(statistics(limit)));
+    return ProxyStatistics.view(() -> ProxyStatistics.lines(send(SERVERS, limit)));
   }
 
   @Override
@@ -41,10 +48,11 @@ public record RuntimeSocket(Endpoint endpoint) implements ProxyProbe {
     return send("show stat", limit);
   }
 
-  /** Whether it has a client connection; true if it does not say. */
-  public boolean mayHaveClients(Duration limit) {
+  /** Whether it has more than {@code tolerated} client connections; true if it does not say. */
+  public boolean mayHaveClients(int tolerated, Duration limit) {
     try {
-      return send("show info", limit).lines().noneMatch("CurrConns: 0"::equals);
+      Matcher count = CONNECTIONS.matcher(send("show info", limit));
+      return !count.find() || Integer.parseInt(count.group(1)) > tolerated;
     } catch (IOException e) {
       return true;
     }
