@@ -16,6 +16,10 @@ import java.util.function.Consumer;
  */
 final class SensorReadiness implements Consumer<Event> {
   private static final int STEADY_SAMPLES = 25;
+
+  /** After an earlier trial, no class is loaded and no server starts any more. */
+  private static final int STEADY_SAMPLES_WHEN_WARM = 10;
+
   private static final long LONGEST_GAP_NS = 200_000_000;
 
   private final Map<String, SampleCounter> commits = new HashMap<>();
@@ -47,14 +51,16 @@ final class SensorReadiness implements Consumer<Event> {
   }
 
   /** What is not being sampled yet, except where a sensor is switched off. */
-  synchronized List<String> missing(List<NodeName> nodes, List<DisabledSensor> off) {
+  synchronized List<String> missing(
+      List<NodeName> nodes, List<DisabledSensor> off, boolean isWarm) {
+    int needed = isWarm ? STEADY_SAMPLES_WHEN_WARM : STEADY_SAMPLES;
     List<String> missing = new ArrayList<>();
     if (!leaderKeySeen && off.stream().noneMatch(each -> each.sensor() == Sensor.LEADER_KEY)) {
       missing.add("the leader has not been reported");
     }
     for (NodeName node : nodes) {
       SampleCounter counter = commits.get(node.value());
-      if (!isOff(node, off) && (counter == null || counter.steadySamples < STEADY_SAMPLES)) {
+      if (!isOff(node, off) && (counter == null || counter.steadySamples < needed)) {
         missing.add("test writes on " + node + " are late");
       }
     }

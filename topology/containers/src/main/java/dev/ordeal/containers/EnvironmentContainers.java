@@ -92,6 +92,9 @@ public final class EnvironmentContainers implements ContainerSet {
   private MemberContainerPlan toxiproxyPlan(Images images) {
     return MemberContainerPlan.bare(TOXIPROXY, images.toxiproxy(), addresses.toxiproxy(), Map.of())
         .withVariables(Map.of("ORDEAL_LINK_RANGE", addresses.subnet().linkRange()))
+        // Go wakes its idle threads for every packet, which takes CPU time from the nodes.
+        .withVariables(
+            Map.of("GOMAXPROCS", "" + Math.max(1, Runtime.getRuntime().availableProcessors() / 2)))
         .withVolumes(volumes.keepingMounts())
         .with(Privileges.NETWORK_ADMIN);
   }

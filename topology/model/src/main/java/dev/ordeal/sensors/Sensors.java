@@ -102,7 +102,8 @@ public final class Sensors {
     }
   }
 
-  private void raise() {
+  /** Raises the sampling rate as such an event does. */
+  public void raise() {
     for (SensorTask task : sensorTasks) {
       if (task instanceof ScheduledSensorTask scheduled) {
         scheduled.raiseRate();
@@ -111,8 +112,8 @@ public final class Sensors {
   }
 
   /**
-   * Starts every sensor. Test writes must not queue behind the workload's clients, because a gap
-   * between them could hide a split brain. The other sensors do, so their delay reveals overload.
+   * Starts every sensor. None queues behind the virtual threads of idle clients, because a gap
+   * between test writes could hide a split brain.
    */
   public void start() {
     // Recording takes no simulated time, and another task would change what every seed does.
@@ -122,10 +123,7 @@ public final class Sensors {
     raise();
     for (SensorTask sensorTask : sensorTasks) {
       String name = sensorTask.sensor() + " " + sensorTask.target();
-      tasks.add(
-          sensorTask.sensor() == Sensor.COMMIT
-              ? group.spawnDedicated(name, sensorTask::run)
-              : group.spawn(name, sensorTask::run));
+      tasks.add(group.spawnDedicated(name, sensorTask::run));
     }
   }
 

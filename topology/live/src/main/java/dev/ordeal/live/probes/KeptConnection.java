@@ -60,7 +60,7 @@ final class KeptConnection implements AutoCloseable {
     this.isDedicated = isDedicated;
   }
 
-  /** A connection whose logins and queries do not queue behind the workload's virtual threads. */
+  /** A connection whose logins and queries do not queue behind virtual threads. */
   static KeptConnection dedicated(Endpoint endpoint, Login login) {
     return new KeptConnection(endpoint, login, LOGIN, /* isDedicated= */ true);
   }

@@ -87,7 +87,7 @@ final class ServerProbe implements AutoCloseable {
   ServerProbe(Endpoint endpoint, Login login) {
     this.endpoint = endpoint;
     this.prefix = WorkloadTables.prefix(login);
-    this.views = new KeptConnection(endpoint, login);
+    this.views = KeptConnection.dedicated(endpoint, login);
     this.commits = KeptConnection.dedicated(endpoint, login);
     this.queries = new KeptConnection(endpoint, login);
   }
