@@ -23,6 +23,7 @@ import dev.ordeal.workload.ApplicationWorkload;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.world.DurationText;
 import dev.ordeal.world.Moment;
+import dev.ordeal.world.SimulatedWorld;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,7 @@ final class ScenarioRunner {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** On a cluster that is warm already, clients only have to connect. */
-  private static final Duration WARM_UP_OF_WARM_CLUSTER = Duration.ofMillis(500);
+  private static final Duration WARM_UP_OF_WARM_CLUSTER = Duration.ofMillis(250);
 
   /** An outage is measured only at this rate, and after ten writes. */
   private static final double LEAST_WRITES_PER_SECOND = 10;
@@ -81,16 +82,22 @@ final class ScenarioRunner {
     background = new BackgroundLoad(run);
     elections = new ElectionSampling(run);
     replication = new ReplicationWatch(run);
+    workload = new Workload(run.world(), recorder, environment.sessions(), scenario.workload());
     sensors =
         new Sensors(
             run.world(),
-            recorder,
+            new EventBroadcast(recorder, List.of(this::onSample)),
             environment.probes(),
             environment.plan(),
             SamplingIntervals.USUAL);
     steps = new StepRunner(run, Optional.of(sensors), scenario.skipsMissingTargets());
     steps.operations().onAcceptance(replication::accepted);
-    workload = new Workload(run.world(), recorder, environment.sessions(), scenario.workload());
+  }
+
+  private void onSample(Event sample) {
+    if (sample instanceof Event.LeaderKeyChanged change && change.leader().isPresent()) {
+      workload.expectRecovery();
+    }
   }
 
   /**
@@ -163,6 +170,10 @@ final class ScenarioRunner {
     application.ifPresent(ApplicationWorkload::start);
     // Opening all client sessions at once briefly takes CPU time from the sensors.
     run.sensorReadiness().reset();
+    // At their low rate, enough samples would take four times as long. Simulated time is free.
+    if (!(run.world() instanceof SimulatedWorld)) {
+      sensors.raise();
+    }
     awaitSensors();
     enter(Phase.WARM_UP);
     run.interruption()
@@ -298,7 +309,8 @@ final class ScenarioRunner {
                             scenario.plan().nodes().stream()
                                 .filter(node -> environment.probes().canSee(Sensor.COMMIT, node))
                                 .toList(),
-                            scenario.sensorsOff());
+                            scenario.sensorsOff(),
+                            isClusterWarm);
                 waiting.detail(String.join("; ", missing));
                 return missing.isEmpty();
               },

@@ -4,6 +4,7 @@ import dev.ordeal.environment.running.Session;
 import dev.ordeal.environment.running.SessionFailure;
 import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.environment.running.Sessions.Entry;
+import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.World;
@@ -14,7 +15,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Opens the sessions of one pool one after another, with a pause after a failure, as HikariCP and
  * PgBouncer do. Hundreds of concurrent logins during and after an outage would take CPU time that
- * the nodes need to recover. A login without an answer delays the others only briefly.
+ * the nodes need to recover. A login without an answer delays the others only briefly, until the
+ * silence has lasted for {@link #SHORT_SILENCE}. Then one login begins per {@link #TURN_LIMIT}: a
+ * proxy keeps those that clients have given up, and more would fill it as no pool does.
  */
 final class LoginQueue {
   /**
@@ -31,6 +34,9 @@ final class LoginQueue {
    */
   private static final Duration BETWEEN_RECOVERIES = Duration.ofSeconds(1);
 
+  /** How long logins may go unanswered before fewer are tried. */
+  static final Duration SHORT_SILENCE = Duration.ofSeconds(3);
+
   private final World world;
   private final Sessions sessions;
   private final Mailbox<Turn> turns;
@@ -38,6 +44,11 @@ final class LoginQueue {
   private final AtomicBoolean outage = new AtomicBoolean();
   private volatile Moment nextRecovery;
   private volatile Moment exclusiveUntil;
+
+  /** The start of the first login since the last answer; empty if there was none. */
+  private Optional<Moment> silentSince = Optional.empty();
+
+  private Moment latestStart;
 
   /** Permission for the next login, from that moment on. */
   private record Turn(Moment from) {}
@@ -51,6 +62,7 @@ final class LoginQueue {
     this.onRecovery = onRecovery;
     this.nextRecovery = world.monotonic();
     this.exclusiveUntil = nextRecovery;
+    this.latestStart = nextRecovery;
     this.turns = world.mailbox();
     turns.put(new Turn(world.monotonic()));
   }
@@ -63,7 +75,7 @@ final class LoginQueue {
   /** A client's sessions may come from an address of its own. */
   record OfClient(LoginQueue pool, Sessions sessions) {
     /**
-     * Waits for its turn, for twice {@link #TURN_LIMIT} at most, and opens a session.
+     * Waits for its turn, for three times {@link #TURN_LIMIT} at most, and opens a session.
      *
      * @param limit for the login itself
      */
@@ -85,7 +97,7 @@ final class LoginQueue {
     Moment start = world.monotonic();
     Duration pause = PAUSE_AFTER_FAILURE;
     try {
-      Session session = own.open(entry, limit);
+      Session session = openUnlessTooMany(own, entry, limit);
       pause = Duration.ZERO;
       opened();
       return session;
@@ -101,6 +113,41 @@ final class LoginQueue {
         turns.put(new Turn(world.monotonic().plus(pause)));
       }
     }
+  }
+
+  private Session openUnlessTooMany(Sessions own, Entry entry, Duration limit)
+      throws SessionFailure {
+    Duration delay = reserveStart();
+    if (delay.isPositive()) {
+      world.sleep(delay);
+    }
+    Moment timeout = world.monotonic().plus(limit);
+    try {
+      return own.open(entry, limit);
+    } finally {
+      if (world.monotonic().isBefore(timeout)) {
+        endSilence();
+      }
+    }
+  }
+
+  /** Returns the time until a login may begin, and fails if another one is waiting for that. */
+  private synchronized Duration reserveStart() throws SessionFailure {
+    Moment now = world.monotonic();
+    silentSince = silentSince.or(() -> Optional.of(now));
+    boolean isLong = now.since(silentSince.get()).compareTo(SHORT_SILENCE) >= 0;
+    if (isLong && latestStart.isAfter(now)) {
+      throw new SessionFailure(
+          ClientOutcome.DEFINITE, "timeout", "earlier logins are still unanswered", null);
+    }
+    Moment paced = latestStart.plus(TURN_LIMIT);
+    latestStart = isLong && paced.isAfter(now) ? paced : now;
+    return latestStart.since(now);
+  }
+
+  /** Restores the full rate of logins for {@link #SHORT_SILENCE}. */
+  synchronized void endSilence() {
+    silentSince = Optional.empty();
   }
 
   /**

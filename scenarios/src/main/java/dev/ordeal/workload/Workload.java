@@ -71,6 +71,7 @@ public final class Workload {
   private final List<OpenLoop> loops = new ArrayList<>();
   private final List<Task> loopTasks = new ArrayList<>();
   private final List<LongSessionClient> longSessions = new ArrayList<>();
+  private final List<LoginQueue> loginQueues = new CopyOnWriteArrayList<>();
   private final ClientRoster writers;
   private final Optional<IdleClients> idle;
   private final Optional<SlotConsumer> consumer;
@@ -154,6 +155,14 @@ public final class Workload {
     }
   }
 
+  /**
+   * Tells the clients that an outage may end soon, so that they try as often as at its start and do
+   * not lengthen it. May be called from any thread.
+   */
+  public void expectRecovery() {
+    loginQueues.forEach(LoginQueue::endSilence);
+  }
+
   /** Every writer appends its next number. */
   private static DueOperation append(long dueNs) {
     return new DueOperation(
@@ -221,6 +230,7 @@ public final class Workload {
     boolean allAtOnce = plan.reconnect() == WorkloadPlan.Reconnect.ALL_AT_ONCE;
     var logins =
         new LoginQueue(world, sessions, allAtOnce ? () -> reconnect(entry, all) : () -> {});
+    loginQueues.add(logins);
     boolean scarce = sessions.areScarce();
     Moment endOfFirstLogins = world.monotonic().plus(FIRST_LOGINS_LIMIT);
     return new ClientPool(
@@ -254,7 +264,9 @@ public final class Workload {
           }
           Optional<Duration> idleLimit =
               Optional.of(EXTRA_IDLE_LIMIT).filter(_ -> scarce && !isRegular);
-          group.spawn(entry.path() + " client " + (index + 1), () -> client.run(idleLimit));
+          // A virtual thread is woken through several others, which more than doubles the CPU time.
+          group.spawnDedicated(
+              entry.path() + " client " + (index + 1), () -> client.run(idleLimit));
           return client;
         });
   }
@@ -293,6 +305,6 @@ public final class Workload {
             sessions.areShared() ? SHARED_START_UP : Duration.ZERO);
     var loop = new OpenLoop(world, recorder, perSecond, phase, stream);
     loops.add(loop);
-    loopTasks.add(group.spawn(name, loop::run));
+    loopTasks.add(group.spawnDedicated(name, loop::run));
   }
 }

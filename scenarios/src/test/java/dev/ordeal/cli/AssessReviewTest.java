@@ -156,9 +156,9 @@ class AssessReviewTest {
     assertThat(called.error()).contains("quot").doesNotContain("made-up");
   }
 
-  /** In containers, writes did not resume with these common settings. */
+  /** With these common settings, the attempts of 12 s are still connecting. */
   @ParameterizedTest
-  @CsvSource({"100, 1", "200, 0"})
+  @CsvSource({"40, 1", "100, 0"})
   void a_maxconn_that_the_clients_of_a_run_use_up_is_a_miss(int limit, int exitCode)
       throws IOException {
     List<String> files =

@@ -91,6 +91,48 @@ class LoginQueueTest {
         .containsExactly(0L, turnLimit, turnLimit);
   }
 
+  /** The start times of logins that 20 clients repeat for 12 s, of which none is answered. */
+  private static List<Long> silentLoginStarts(Consumer<LoginQueue> afterSixSeconds) {
+    List<Long> loginStarts = new ArrayList<>();
+    SimulatedWorld.run(
+        7,
+        SimulationLimits.USUAL,
+        world -> {
+          var database = new SlowDatabase(world);
+          database.silent = Integer.MAX_VALUE;
+          var logins = new LoginQueue(world, database, () -> {});
+          var group = world.group("clients");
+          for (int i = 0; i < 20; i++) {
+            group.spawn(
+                "client " + i,
+                () -> {
+                  while (true) {
+                    tryLogin(logins);
+                  }
+                });
+            world.sleep(Duration.ofMillis(100));
+          }
+          world.sleep(Duration.ofSeconds(4));
+          afterSixSeconds.accept(logins);
+          world.sleep(Duration.ofSeconds(6));
+          group.kill();
+          loginStarts.addAll(database.loginStarts);
+        });
+    return loginStarts;
+  }
+
+  @Test
+  void a_long_silence_gets_four_logins_a_second() {
+    assertThat(silentLoginStarts(_ -> {})).filteredOn(at -> at >= 4000 && at < 11_000).hasSize(28);
+  }
+
+  @Test
+  void the_full_rate_returns_when_the_silence_may_end() {
+    assertThat(silentLoginStarts(LoginQueue::endSilence))
+        .filteredOn(at -> at >= 6000 && at < 9000)
+        .hasSizeGreaterThanOrEqualTo(27);
+  }
+
   @Test
   void clients_that_waited_through_refusals_do_not_all_go_ahead_at_once() {
     assertThat(loginStarts(12, database -> database.refuses = true)).endsWith(270L, 300L, 330L);

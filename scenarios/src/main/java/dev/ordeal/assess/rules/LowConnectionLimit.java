@@ -23,8 +23,8 @@ final class LowConnectionLimit implements AdviceRule {
   /** A few of the sessions end when the old primary returns. */
   private static final double FULL = 0.8;
 
-  /** The sessions a second that the clients of an assessment open while the primary is silent. */
-  private static final double ATTEMPTS_PER_SECOND = 9;
+  /** The sessions a second that the clients of an assessment open during a long silence. */
+  private static final double ATTEMPTS_PER_SECOND = 4;
 
   private static final List<StandardFailure> SILENT_PRIMARY =
       List.of(
@@ -43,7 +43,7 @@ final class LowConnectionLimit implements AdviceRule {
         .map(limit ->
             RuleResult.of(
                     new Advice(
-                        "clients that try the silent primary 9 times a second use up a `maxconn` of %d in HAProxy 3.0.11, which does not free such sessions"
+                        "clients that try the silent primary 4 times a second use up a `maxconn` of %d in HAProxy 3.0.11, which does not free such sessions"
                             .formatted(limit),
                         "Raise `maxconn` to %s.".formatted(advised),
                         "HAProxy may need more memory and file descriptors. To protect"
