@@ -110,7 +110,7 @@
     <!-- The number of test classes that run at once; more than two environments overload two CPUs. -->
     <test.processes>2</test.processes>
     <skipTests>false</skipTests>
-    <!-- The container tests that this tier omits; see the profile full. -->
+    <!-- The tests that this tier omits; see the profile full. -->
     <test.omitted>full</test.omitted>
     <test.alone>alone</test.alone>
     <ordeal.library>gate</ordeal.library>
@@ -235,11 +235,11 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <fork>true</fork>
+            <!-- The compiler runs in Maven's JVM, with .mvn/jvm.config. The -J options apply if Maven runs on another JDK. -->
             <compilerArgs>
               <arg>-J${quick.jit}</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xmn256m</arg>
+              <arg>-J-Xms512m</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -249,7 +249,7 @@
           <configuration>
             <forkCount>${test.processes}</forkCount>
             <argLine>@{argLine} ${ordeal.jvm.arguments} ${quick.jit} -XX:+UseSerialGC -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
-            <excludedGroups>container | packaged</excludedGroups>
+            <excludedGroups>container | packaged | ${test.omitted}</excludedGroups>
             <systemPropertyVariables>
               <allure.results.directory>${allure.results.directory}</allure.results.directory>
               <ordeal.home>${maven.multiModuleProjectDirectory}</ordeal.home>

@@ -36,6 +36,7 @@
       </exclusions>
     </dependency>
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reports</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-model</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-simulation</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
@@ -139,11 +140,11 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Starts the longest test, ExplorationTest, early. -->
+          <!-- Starts the longest tests, which simulate, early. -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables><ordeal.whole-library>${ordeal.whole-library}</ordeal.whole-library></systemPropertyVariables>
           <!-- A simulation is fastest on one carrier thread. The formatter needs javac's internal packages. -->
-          <argLine>@{argLine} ${ordeal.jvm.arguments} ${quick.jit} -XX:+UseSerialGC -Xmn256m -Djdk.virtualThreadScheduler.parallelism=1 --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
+          <argLine>@{argLine} ${ordeal.jvm.arguments} ${quick.jit} -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Xmn256m -XX:+UseTransparentHugePages -Xlog:pagesize=off -Djdk.virtualThreadScheduler.parallelism=1 --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>

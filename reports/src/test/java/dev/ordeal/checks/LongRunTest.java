@@ -18,11 +18,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks judge more samples than their heap could hold as objects. */
+@Tag("full")
 class LongRunTest {
   private static final int EVENTS = 400_000;
   private static final long STEP_MS = 20;

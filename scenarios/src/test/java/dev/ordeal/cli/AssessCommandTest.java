@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class AssessCommandTest {
         "NO_REWIND",
         "LONG_LEASE"
       })
+  @Tag("full")
   void a_planted_weakness_is_named_and_cured_without_a_change_of_the_files(PlantedWeakness planted)
       throws IOException {
     planted.writeInto(folder);

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("container")
 @Tag("full")
 class DataChecksumsIT {
   /** Patroni does not even try pg_rewind, so the server cannot follow the new timeline. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * no home.
  */
 @Tag("container")
+@Tag("full")
 class LauncherIT {
   private static final String CHECKOUT = "/Prüfung/ordeal";
   private static final String SCENARIO = CHECKOUT + "/scenarios/library/server-crashes.yaml";

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,10 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs the manual's examples that need no containers, and compares their output and exit codes. The
  * commands of a page run in order, in one folder. {@link PageExamples} describes the notation, and
- * {@code -Dmanual.page=tutorial.md} selects one page.
+ * {@code -Dmanual.page=trials.md} selects one page. The gate runs only the tutorial.
  */
 class ManualExamplesTest {
   private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
+  private static final Path TUTORIAL = HOME.resolve("docs/tutorial.md");
 
   private static final List<String> LINKED =
       List.of("docs", "reference-agent", "reports", "scenarios", "topology");
@@ -39,7 +41,15 @@ class ManualExamplesTest {
 
   @TempDir private Path folders;
 
+  @Test
+  void the_tutorial_shows_what_its_examples_print() throws IOException, InterruptedException {
+    var examples = PageExamples.of(TUTORIAL);
+    assertThat(examples.commands()).anyMatch(command -> !command.needsCluster());
+    run(examples);
+  }
+
   @TestFactory
+  @Tag("full")
   Stream<DynamicTest> each_example_prints_what_its_page_shows() throws IOException {
     List<Path> pages = new ArrayList<>(List.of(HOME.resolve("README.md")));
     try (Stream<Path> files = Files.walk(HOME.resolve("docs"))) {
@@ -48,7 +58,8 @@ class ManualExamplesTest {
     List<DynamicTest> tests = new ArrayList<>();
     for (Path page : pages) {
       var examples = PageExamples.of(page);
-      if (page.toString().endsWith(System.getProperty("manual.page", ""))
+      if (!page.equals(TUTORIAL)
+          && page.toString().endsWith(System.getProperty("manual.page", ""))
           && !examples.commands().stream().allMatch(Command::needsCluster)) {
         tests.add(dynamicTest(HOME.relativize(page).toString(), () -> run(examples)));
       }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Containers run the user's own {@code haproxy.cfg}, whether it is right or wrong. */
 @Tag("container")
+@Tag("full")
 class OwnHaproxyIT {
   private static final String CONFIGURATION =
       """
@@ -113,7 +114,6 @@ class OwnHaproxyIT {
   }
 
   @Test
-  @Tag("full")
   void a_correct_file_follows_a_failover() throws IOException {
     Called run =
         run(
@@ -125,7 +125,6 @@ class OwnHaproxyIT {
   }
 
   @Test
-  @Tag("full")
   void no_write_passes_through_wrong_ports() throws IOException {
     Called run =
         MistakenProxyTest.run(folder, "server a a:5433 port 8008;server b b:5432 port 8080");
@@ -136,7 +135,6 @@ class OwnHaproxyIT {
   }
 
   @Test
-  @Tag("full")
   void writes_do_not_resume_if_all_servers_have_one_address() throws IOException {
     Called run =
         MistakenProxyTest.run(folder, "server a a:5432 port 8008;server b a:5432 port 8008 addr b");
@@ -148,7 +146,6 @@ class OwnHaproxyIT {
   }
 
   @Test
-  @Tag("full")
   void a_file_that_haproxy_refuses_is_bad_input() throws IOException {
     Called run = run("http-check expect staus 200", CALM);
 

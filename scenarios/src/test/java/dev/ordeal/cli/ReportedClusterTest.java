@@ -228,6 +228,7 @@ class ReportedClusterTest {
 
   @Test
   @Tag("full")
+  @Tag("full")
   void an_endless_answer_is_given_up() {
     trickles = true;
     assertThatThrownBy(this::read).hasMessageEndingWith("the answer did not end in time");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * controlled by other commands.
  */
 @Tag("container")
+@Tag("full")
 class UpFaultDownIT {
   private static final Duration START = Duration.ofMinutes(10);
   private static final Pattern NAME = Pattern.compile("docker exec -it (\\S+)-node1 ");
@@ -55,7 +56,6 @@ class UpFaultDownIT {
   }
 
   @Test
-  @Tag("full")
   void an_environment_is_started_gets_a_fault_is_replaced_by_its_spare_and_ended()
       throws Exception {
     try (var up = CommandLineProcess.start(folder, "up", "small", "--spare")) {
@@ -91,7 +91,6 @@ class UpFaultDownIT {
   }
 
   @Test
-  @Tag("full")
   void control_c_removes_the_environment() throws Exception {
     try (var up = CommandLineProcess.start(folder, "up", "small")) {
       up.awaitPrinted("End:", START);

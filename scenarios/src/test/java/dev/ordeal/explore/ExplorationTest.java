@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class ExplorationTest {
     "KEEPS_WRITING_WITHOUT_LEASE, leaders-at-once, three-nodes, 50, 1",
     "MINDS_NO_UNREACHABLE_STORE, writes-out, three-nodes-failsafe, 1, 2"
   })
+  @Tag("full")
   void finds_a_planted_mistake_and_shrinks_its_schedule(
       PlantedBug planted, String promise, String environment, long first, int jobs) {
     ExplorationState state = explore(settings(List.of(environment), first, 200, jobs), planted);

@@ -6,6 +6,7 @@ import dev.ordeal.simulation.mistakes.PlantedBug;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * change of the agent's timing can move the critical instant to another seed, so the following
  * seeds count too; the result is the same in every run.
  */
+@Tag("full")
 class PlantedMistakesTest {
   private static final int SEEDS = 40;
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ final class StoreSchedulesTest {
     "CONSUL, COUNTS_ON_FOUR_TIMES_THE_SESSION_TTL, writes-misrouted, 39",
     "CONSUL, EXPECTS_AN_EQUAL_VALUE_TO_ADVANCE_THE_INDEX, leaders-at-once, 70"
   })
+  @Tag("full")
   void a_stored_seed_finds_a_planted_mistake(
       StoreKind store, PlantedBug planted, String promise, long schedule) {
     // A change of timing can move a race to another seed; the result is the same in every run.

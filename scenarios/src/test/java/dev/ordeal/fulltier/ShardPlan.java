@@ -17,7 +17,6 @@ record ShardPlan(List<List<String>> shards) {
   /** The static checks and all tests that need no container, which are a shard by themselves. */
   static final String BUILD = "build";
 
-  static final String SIMULATED_MATRIX = "SimulatedLibraryTest";
   static final String LIBRARY_TEST = "LibraryIT";
   static final String DURATIONS = ".ci/full-tier.tsv";
 
@@ -28,7 +27,7 @@ record ShardPlan(List<List<String>> shards) {
   private static final long UNMEASURED_CLASS_SECONDS = 240;
 
   static ShardPlan of(Path home, long seed) throws IOException {
-    List<String> jobs = new ArrayList<>(List.of(SIMULATED_MATRIX));
+    List<String> jobs = new ArrayList<>();
     for (String module : List.of("topology", "scenarios")) {
       try (var files = Files.walk(home.resolve(module + "/src/test/java"))) {
         files

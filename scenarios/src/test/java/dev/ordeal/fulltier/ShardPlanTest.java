@@ -2,6 +2,7 @@ package dev.ordeal.fulltier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.architecture.Modules;
 import dev.ordeal.language.Applicability;
 import dev.ordeal.language.ScenarioFiles;
 import dev.ordeal.language.ScenarioReader;
@@ -9,6 +10,7 @@ import dev.ordeal.trials.AgentChoice;
 import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.yaml.Problems;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -25,9 +27,23 @@ class ShardPlanTest {
   void each_job_is_in_one_shard() throws IOException {
     assertThat(ShardPlan.of(HOME, 1).shards().stream().flatMap(List::stream))
         .doesNotHaveDuplicates()
-        .contains("build", "SimulatedLibraryTest", "PackagesIT", "SecretsIT")
+        .contains("build", "PackagesIT", "SecretsIT")
         .contains("primary-loses-power.yaml on consul under patroni")
         .containsAll(LibraryRun.cover(LIBRARY, 1).stream().map(LibraryRun::name).toList());
+  }
+
+  /** Without either tag, Failsafe would never run it. */
+  @Test
+  void each_job_has_a_test_for_failsafe() throws IOException {
+    for (Path root : Modules.resolve("src/test/java")) {
+      try (var files = Files.walk(root)) {
+        for (Path file : files.filter(each -> each.toString().endsWith("IT.java")).toList()) {
+          assertThat(file)
+              .content()
+              .containsAnyOf("@Tag(\"container\")", "@Tag(\"packaged\")", "extends RuleProofs");
+        }
+      }
+    }
   }
 
   @Test

@@ -112,7 +112,7 @@ record ShardRun(JobResults results, long seed, ProcessBuilder maven, Duration jo
 
   private List<String> arguments(List<String> jobs, Path reported) {
     if (jobs.contains(ShardPlan.BUILD)) {
-      return List.of("verify", "-Prelease", "-DskipITs");
+      return List.of("verify", "-Prelease,full", "-DskipITs");
     }
     List<String> classes =
         jobs.stream()
@@ -123,8 +123,8 @@ record ShardRun(JobResults results, long seed, ProcessBuilder maven, Duration jo
         "verify",
         "-Pfull,shard",
         "-Dfast",
-        "-Dtest=" + list(classes, name -> name.endsWith("Test")),
-        "-Dit.test=" + list(classes, name -> name.endsWith("IT")),
+        "-Dtest=NONE",
+        "-Dit.test=" + String.join(",", classes),
         "-Dordeal.library=^(%s)$".formatted(list(jobs, ShardPlan::isLibraryRun).replace(',', '|')),
         "-Dordeal.seed=" + seed,
         "-D" + JobResults.PROPERTY + "=" + reported);

@@ -52,19 +52,15 @@ class LibraryIT {
       Boolean.getBoolean("ordeal.security") ? SecuredLibrary.copy(SOURCE, HOME) : SOURCE;
 
   /**
-   * Switchover, secured and fast failover, guardian and a mixed cluster; a canary that does not
-   * wait for Patroni's lease; a failover on each other store. {@code OwnProjectIT} runs a crash.
+   * A switchover, a fast failover, a failover after the lease with the guardian, and a canary that
+   * does not wait for Patroni's lease.
    */
   private static final List<LibraryRun> GATE =
       List.of(
           new LibraryRun("switchover-under-load.yaml", ETCD, REFERENCE),
-          new LibraryRun("secured-primary-loses-power.yaml", ETCD, REFERENCE),
           new LibraryRun("power-loss-with-fast-failover.yaml", ETCD, REFERENCE),
           new LibraryRun("agent-freezes.yaml", ETCD, REFERENCE),
-          new LibraryRun("mixed-synchronous-then-quorum.yaml", ETCD, REFERENCE),
-          new LibraryRun("two-writers.yaml", ETCD, PATRONI),
-          new LibraryRun("primary-loses-power.yaml", "zookeeper", REFERENCE),
-          new LibraryRun("primary-loses-power.yaml", "consul", REFERENCE));
+          new LibraryRun("two-writers.yaml", ETCD, PATRONI));
 
   private static final List<String> STORES =
       List.of(System.getProperty("ordeal.stores", "etcd,zookeeper,consul").split(",", -1));

@@ -87,6 +87,7 @@ class OwnProjectIT {
   @Test
   @Tag("container")
   @Tag("alone")
+  @Tag("full")
   void it_plays_in_containers_with_the_resources_in_the_artifacts() throws Exception {
     project.maven("test", "-Dgroups=container");
     assertThat(report()).content().contains("name=\"server-crashes.yaml\"");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("container")
+@Tag("full")
 class BlockStorageIT {
   private static final String PLAN =
       "{ nodes: 1, store: { members: 1 }, storage: block, agent: { kind: reference, ttl: 20s } }";
@@ -82,7 +83,6 @@ class BlockStorageIT {
   }
 
   @Test
-  @Tag("full")
   void faults_of_disks_heal_and_end_with_their_member() throws FaultUnavailable {
     try (var started = new Started(Plans.read("block", PLAN))) {
       var node = new Component.Node(NODE);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * at the next leader and misses none.
  */
 @Tag("container")
+@Tag("full")
 class LogicalSlotsIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * of the environment's only node, on ports of their own.
  */
 @Tag("container")
+@Tag("full")
 class StandbyClusterIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final NodeName NODE = new NodeName("node1");
@@ -121,7 +122,6 @@ class StandbyClusterIT {
 
   /** The first of the hosts is a standby at first, and the primary later. */
   @Test
-  @Tag("full")
   void the_source_is_the_primary_among_several_hosts() {
     try (var started =
         new Started(Plans.read("first", ENVIRONMENT.replace("nodes: 1", "nodes: 2")))) {
@@ -146,7 +146,6 @@ class StandbyClusterIT {
   }
 
   @Test
-  @Tag("full")
   void a_cluster_follows_an_archive_and_archives_all_its_wal_before_a_demotion() {
     try (var started = new Started(Plans.read("first", ENVIRONMENT + "archive: on\n"))) {
       MemberContainer node = started.member(NODE);

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,6 +124,7 @@ class TrialsPageTest {
   }
 
   @Test
+  @Tag("full")
   void many_trials_fit_into_any_window(@TempDir Path folder) throws Exception {
     assumeTrue(
         Browser.program().isPresent(),

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("container")
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Tag("full")
 class CopyStartIT {
   private static final String COMPOSE =
       """

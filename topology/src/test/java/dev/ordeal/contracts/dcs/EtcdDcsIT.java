@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the contract on a real etcd. Each test has its own cluster name, and so its own prefix. */
 @Tag("container")
+@Tag("full")
 final class EtcdDcsIT implements EtcdContract {
   private static final List<NodeName> MEMBERS =
       List.of(new NodeName("etcd1"), new NodeName("etcd2"), new NodeName("etcd3"));

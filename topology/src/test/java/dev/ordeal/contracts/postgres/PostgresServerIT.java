@@ -23,6 +23,7 @@ import org.junit.jupiter.api.TestFactory;
  * -Dordeal.contract=REGEX} selects tests by name.
  */
 @Tag("container")
+@Tag("full")
 final class PostgresServerIT {
   private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final String REPORT = "/tmp/report";
