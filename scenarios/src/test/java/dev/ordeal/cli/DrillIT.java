@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.certificate.SigningKey;
+import dev.ordeal.environment.Rotation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Three hosts with systemd and Debian's Patroni, etcd, HAProxy and keepalived, which Ordeal reaches
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 class DrillIT {
   private static final String PASSWORD = "made-up-for-the-application";
   private static final Duration RECOVERY = Duration.ofMinutes(3);
-  static final List<String> FAULTS =
+  private static final List<String> FAULTS =
       List.of(
           "power-off: any-replica",
           "kill: any-replica",
@@ -167,8 +168,17 @@ class DrillIT {
     }
   }
 
+  /** Each run of the full tier has every fault in one of the next two tests. */
+  static List<String> faultsBeforeKill() {
+    return Rotation.of(FAULTS, FAULTS.size() / 2);
+  }
+
+  static List<String> faultsWithoutSsh() {
+    return Rotation.of(FAULTS.reversed(), FAULTS.size() / 2);
+  }
+
   @ParameterizedTest
-  @FieldSource("FAULTS")
+  @MethodSource("faultsBeforeKill")
   void the_hosts_heal_by_the_deadline_if_ordeal_is_killed(String step) throws Exception {
     allow("deadline: 5m", "deadline: 8s");
     try (var ordeal = process(drill(step + ", wait: 10m"))) {
@@ -188,7 +198,7 @@ class DrillIT {
   }
 
   @ParameterizedTest
-  @FieldSource("FAULTS")
+  @MethodSource("faultsWithoutSsh")
   void the_hosts_heal_by_the_deadline_if_ssh_is_lost(String step) throws Exception {
     Files.writeString(folder.resolve("no-undo"), "sed -u '/^undo$/Q' | \"$@\"; exit 255");
     allow("deadline: 5m", "deadline: 8s", "[ssh,", "[sh, no-undo, ssh,");

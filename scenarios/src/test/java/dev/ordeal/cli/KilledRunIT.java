@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.environment.Rotation;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.RunFolder;
@@ -13,7 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -101,8 +102,8 @@ class KilledRunIT {
   @TestFactory
   @Tag("full")
   Stream<DynamicTest> nothing_is_left_of_a_run_that_was_killed_in_another_phase() {
-    return Arrays.stream(Moment.values())
-        .filter(moment -> moment != Moment.FAULT_IN_FORCE)
+    return Rotation.of(List.copyOf(EnumSet.complementOf(EnumSet.of(Moment.FAULT_IN_FORCE))), 1)
+        .stream()
         .map(moment -> dynamicTest(moment.name(), () -> killedAt(moment)));
   }
 

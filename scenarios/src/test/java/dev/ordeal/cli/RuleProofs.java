@@ -6,6 +6,7 @@ import dev.ordeal.assess.Assessment;
 import dev.ordeal.assess.PlantedWeakness;
 import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Weakness;
+import dev.ordeal.environment.Rotation;
 import dev.ordeal.environment.plan.Versions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,9 +47,12 @@ abstract class RuleProofs {
   /** Those of which the review does not say that they cannot be tested. */
   static Stream<PlantedWeakness> provable(Predicate<String> names) {
     String selected = System.getProperty("ordeal.rules", ".*");
-    return Stream.of(PlantedWeakness.values())
-        .filter(
-            each -> each.isProvable() && names.test(each.name()) && each.rule().matches(selected));
+    List<PlantedWeakness> all =
+        Stream.of(PlantedWeakness.values())
+            .filter(each ->
+                each.isProvable() && names.test(each.name()) && each.rule().matches(selected))
+            .toList();
+    return Rotation.of(all, Math.ceilDiv(all.size(), 3)).stream();
   }
 
   @ParameterizedTest

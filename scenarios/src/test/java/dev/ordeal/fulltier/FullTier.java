@@ -54,7 +54,9 @@ final class FullTier {
       var run =
           new ShardRun(
               results, seed, new ProcessBuilder(".mvn/run", "--batch-mode").inheritIO(), JOB_LIMIT);
+      var earlier = new EarlierResults(home, results, seed);
       for (int number : numbers) {
+        earlier.keep(plan.shards().get(number - 1));
         System.err.printf("full-tier: shard %d of %d%n", number, plan.shards().size());
         run.run(number, plan.shards().get(number - 1));
       }

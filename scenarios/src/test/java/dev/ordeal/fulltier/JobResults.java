@@ -20,7 +20,13 @@ record JobResults(Path folder) {
     PASSED,
     FAILED,
     /** None of its tests ran to the end. */
-    SKIPPED
+    SKIPPED,
+    /** It passed at another commit, and no change since can affect it. */
+    KEPT;
+
+    boolean hasPassed() {
+      return this == PASSED || this == KEPT;
+    }
   }
 
   record Entry(Status status, long seconds, String detail) {}
@@ -43,6 +49,13 @@ record JobResults(Path folder) {
       Files.move(partial, file(job), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Whether a shard has failed outside its jobs, which any of them may have caused. */
+  boolean hasFailedShard() throws IOException {
+    try (var files = Files.newDirectoryStream(folder, "shard+*.txt")) {
+      return files.iterator().hasNext();
     }
   }
 

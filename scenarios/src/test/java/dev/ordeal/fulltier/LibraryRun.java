@@ -20,24 +20,32 @@ public record LibraryRun(String file, String store, String agent) {
   /** So many consecutive seeds together cover the whole matrix. */
   static final int ROTATION = 20;
 
-  /** Loss of the primary, of its store and of both, a planned change, and TLS with accounts. */
-  private static final Set<String> ON_EVERY_PAIR =
+  /** It has a failover and a fault of the store. */
+  private static final String ON_EVERY_PAIR = "store-leader-and-primary-die.yaml";
+
+  /** Always run under Patroni: the failover with which the agents are compared, and a canary. */
+  private static final Set<String> UNDER_BOTH_AGENTS =
+      Set.of("primary-loses-power.yaml", "canaries/two-writers.yaml");
+
+  /** For the reference agent's clients: a lost store, a planned change, and TLS with accounts. */
+  private static final Set<String> ON_EVERY_STORE =
       Set.of(
-          "primary-loses-power.yaml",
           "store-silent-for-primary.yaml",
-          "store-leader-and-primary-die.yaml",
           "switchover-under-load.yaml",
           "production/secured-primary-loses-power.yaml");
 
-  /** A canary, a known loss, real disks and a crash. */
-  private static final Set<String> UNDER_PATRONI_ON_ETCD =
+  /** ThousandsOfClientsIT runs them under the reference agent, and also measures the memory. */
+  static final Set<String> IN_ANOTHER_JOB =
+      Set.of(
+          "production/two-thousand-sessions.yaml", "production/five-thousand-pooled-clients.yaml");
+
+  /** From folders that otherwise suit only the reference agent: a canary, and real disks. */
+  private static final Set<String> ALSO_FOR_PATRONI =
       Set.of(
           "canaries/two-writers.yaml",
-          "commands/standbys-return-during-a-checkpoint.yaml",
           "busy/blackout.yaml",
           "busy/replica-is-tagged-before-a-failover.yaml",
-          "busy/primary-loses-power-while-busy.yaml",
-          "server-crashes.yaml");
+          "busy/primary-loses-power-while-busy.yaml");
 
   /**
    * They need `change-address`, or have a lease shorter than Consul's elections; the folder {@code
@@ -88,10 +96,15 @@ public record LibraryRun(String file, String store, String agent) {
   }
 
   private boolean isAlwaysCovered() {
-    return ON_EVERY_PAIR.contains(file)
-        || (folder().equals("consul") && agent.equals(REFERENCE))
-        || (store.equals(ETCD)
-            && (agent.equals(REFERENCE) || UNDER_PATRONI_ON_ETCD.contains(file)));
+    if (file.equals(ON_EVERY_PAIR)) {
+      return true;
+    }
+    if (agent.equals(PATRONI)) {
+      return store.equals(ETCD) && UNDER_BOTH_AGENTS.contains(file);
+    }
+    return store.equals(ETCD)
+        ? !IN_ANOTHER_JOB.contains(file)
+        : ON_EVERY_STORE.contains(file) || folder().equals("consul");
   }
 
   /** In a mixed cluster, {@code patroni} means one more node under Patroni. */
@@ -100,7 +113,7 @@ public record LibraryRun(String file, String store, String agent) {
         || Set.of("", "production", "consul").contains(folder())
         || file.startsWith("mixed/mixed-")
         || file.endsWith("-checkpoint.yaml")
-        || UNDER_PATRONI_ON_ETCD.contains(file);
+        || ALSO_FOR_PATRONI.contains(file);
   }
 
   /**

@@ -38,7 +38,7 @@ record MergedShards(int exitCode, String markdown, Map<String, Long> durations) 
         Optional<JobResults.Entry> found = results.read(job);
         found.ifPresent(entries::add);
         found
-            .filter(entry -> entry.status() == Status.PASSED)
+            .filter(entry -> entry.status().hasPassed())
             .ifPresent(entry -> durations.put(job, entry.seconds()));
         found
             .filter(entry -> !entry.detail().isEmpty())
@@ -49,17 +49,19 @@ record MergedShards(int exitCode, String markdown, Map<String, Long> durations) 
       planned += jobs.size();
     }
     table.append(row("total", all, planned));
-    int code = count(all, Status.FAILED) > 0 ? 1 : count(all, Status.PASSED) < planned ? 3 : 0;
+    int code = count(all, Status.FAILED) > 0 ? 1 : durations.size() < planned ? 3 : 0;
+    long kept = count(all, Status.KEPT);
     String verdict = code == 0 ? "Passed" : code == 1 ? "Failed" : "Incomplete";
     return new MergedShards(
         code,
-        "%s: %d of %d jobs passed, in %d of %d shards.\n\n%s%s"
+        "%s: %d of %d jobs passed, in %d of %d shards.%s\n\n%s%s"
             .formatted(
                 verdict,
                 durations.size(),
                 planned,
                 numbers.size(),
                 plan.shards().size(),
+                kept == 0 ? "" : " Kept from earlier commits: " + kept + ".",
                 table,
                 details),
         durations);
@@ -70,7 +72,7 @@ record MergedShards(int exitCode, String markdown, Map<String, Long> durations) 
         Locale.ROOT,
         "| %5s | %6d | %6d | %7d | %7d | %7.1f |\n",
         name,
-        count(entries, Status.PASSED),
+        count(entries, Status.PASSED) + count(entries, Status.KEPT),
         count(entries, Status.FAILED),
         count(entries, Status.SKIPPED),
         planned - entries.size(),

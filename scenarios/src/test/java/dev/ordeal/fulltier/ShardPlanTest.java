@@ -28,7 +28,7 @@ class ShardPlanTest {
     assertThat(ShardPlan.of(HOME, 1).shards().stream().flatMap(List::stream))
         .doesNotHaveDuplicates()
         .contains("build", "PackagesIT", "SecretsIT")
-        .contains("primary-loses-power.yaml on consul under patroni")
+        .contains("store-leader-and-primary-die.yaml on consul under patroni")
         .containsAll(LibraryRun.cover(LIBRARY, 1).stream().map(LibraryRun::name).toList());
   }
 
@@ -63,7 +63,11 @@ class ShardPlanTest {
           .hasSizeLessThan(matrix.size() / 2)
           .filteredOn(run -> run.agent().equals(LibraryRun.REFERENCE))
           .extracting(run -> LIBRARY.resolve(run.file()))
-          .containsAll(ScenarioFiles.in(LIBRARY));
+          .containsAll(
+              ScenarioFiles.in(LIBRARY).stream()
+                  .filter(file ->
+                      !LibraryRun.IN_ANOTHER_JOB.contains(LIBRARY.relativize(file).toString()))
+                  .toList());
       covered.addAll(cover);
     }
     assertThat(covered).containsAll(matrix);

@@ -3,14 +3,16 @@ package dev.ordeal.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.cli.Called;
+import dev.ordeal.environment.Rotation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs a switchover, a failover and a rewind on each version of PostgreSQL under both agents. The
@@ -22,8 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SupportMatrixIT {
   private static final Path MANUAL =
       Path.of(System.getProperty("ordeal.home"), "docs/production.md");
-  private static final String HEADER =
-      "| PostgreSQL | reference agent | Patroni |\n| --- | --- | --- |\n";
 
   /** The cut makes the old primary diverge. */
   private static final String SCENARIO =
@@ -50,23 +50,22 @@ class SupportMatrixIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
 
-  @Test
-  void the_manual_shows_what_works() throws IOException {
-    var table = new StringBuilder(HEADER);
-    for (int major = 14; major <= 18; major++) {
-      table.append(
-          "| %d | %s | %s |\n"
-              .formatted(major, result(major, "reference"), result(major, "patroni")));
-    }
+  static List<Integer> versions() {
+    return Rotation.of(List.of(14, 15, 16, 17, 18), 1);
+  }
+
+  @ParameterizedTest
+  @MethodSource("versions")
+  void the_manual_shows_what_works(int major) throws IOException {
+    String row =
+        "| %d | %s | %s |\n".formatted(major, result(major, "reference"), result(major, "patroni"));
     if (Boolean.getBoolean("matrix.apply")) {
       Files.writeString(
-          MANUAL,
-          Files.readString(MANUAL)
-              .replaceFirst(Pattern.quote(HEADER) + "(\\|.*\n)*", table.toString()));
+          MANUAL, Files.readString(MANUAL).replaceFirst("(?m)^\\| " + major + " \\|.*\n", row));
     }
     assertThat(Files.readString(MANUAL))
         .as("runs are in " + folder)
-        .contains(table)
+        .contains(row)
         .doesNotContain("| fails");
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.ordeal.cli.Called;
 import dev.ordeal.cli.NeedsCompose;
+import dev.ordeal.environment.Rotation;
 import dev.ordeal.junit.AllureReports;
 import dev.ordeal.junit.ScenarioTests;
 import java.io.IOException;
@@ -72,8 +73,12 @@ class UserProjectsIT {
     survivesSwitchover(project);
   }
 
-  static Stream<Arguments> variants() {
-    return Stream.of(
+  static List<Arguments> variants() {
+    return Rotation.of(allVariants(), 2);
+  }
+
+  private static List<Arguments> allVariants() {
+    return List.of(
         arguments(
             new ProjectVariant("etcd's API v2")
                 .patroni("etcd3:", "etcd:")
@@ -250,7 +255,7 @@ class UserProjectsIT {
   @TestFactory
   @Tag("full")
   Stream<DynamicTest> other_shapes() {
-    return Stream.of("addresses", "mounted-files", "two-networks")
+    return Rotation.of(List.of("addresses", "mounted-files", "two-networks"), 1).stream()
         .flatMap(project -> on(project).inFolder(SCENARIOS, file -> file.endsWith("power.yaml")))
         .map(UserProjectsIT::notSkipped);
   }

@@ -2,6 +2,7 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.environment.Rotation;
 import dev.ordeal.environment.plan.Plans;
 import dev.ordeal.environment.running.Operation;
 import dev.ordeal.live.machine.ExecAnswer;
@@ -10,9 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Permanent slots of a cluster under both agents: each node leads in turn, has the slots that the
@@ -45,15 +48,14 @@ class MixedSlotsIT {
       "SELECT string_agg(substring(data FROM '\\[integer\\]:(\\d+)'), ' ')"
           + " FROM pg_logical_slot_get_changes('feed', NULL, NULL) WHERE data LIKE 'table%'";
 
+  static Stream<Arguments> clusters() {
+    return Rotation.of(List.of("etcd", "zookeeper", "consul"), 1).stream()
+        .flatMap(
+            store -> Stream.of(Arguments.of(store, "reference"), Arguments.of(store, "patroni")));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "etcd, reference",
-    "etcd, patroni",
-    "zookeeper, reference",
-    "zookeeper, patroni",
-    "consul, reference",
-    "consul, patroni"
-  })
+  @MethodSource("clusters")
   void slots_are_kept_by_both_agents_and_a_reader_misses_nothing(String store, String twice) {
     try (var started =
         new Started(Plans.read("mixed-slots", ENVIRONMENT.formatted(store, twice)))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.PatronictlSteps.Step;
 import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.environment.Rotation;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.Plans;
@@ -25,7 +26,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 
@@ -75,8 +76,12 @@ class PatronictlIT {
     }
   }
 
+  static List<String> stores() {
+    return Rotation.of(List.of("etcd", "zookeeper", "consul"), 1);
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"etcd", "zookeeper", "consul"})
+  @MethodSource("stores")
   void says_the_same_of_both_agents(String store) {
     Map<String, List<Said>> said = new ConcurrentHashMap<>();
     Parallel.forEach(List.of("patroni", "reference"), agent -> said.put(agent, play(store, agent)));
