@@ -46,6 +46,7 @@ class SharedEnvironmentIT {
 
   @Nested
   @Order(3)
+  @Tag("full")
   class ProcessFaults extends ProcessFaultChecks {
     ProcessFaults() {
       super(SharedEnvironmentIT.started);
