@@ -165,14 +165,15 @@ public record UserFile(
 
   /** The values of {@code maxconn} in an haproxy.cfg that can limit the clients' writes. */
   Stream<HaproxyFile.Word> connectionLimits() {
+    Optional<Section> writes = writes();
     return Stream.concat(
             sections.stream()
                 .filter(section ->
                     section.kind().equals("global")
-                        || writes()
+                        || writes
                             .flatMap(backend -> section.last("default_backend", backend.name()))
                             .isPresent()),
-            writes().stream())
+            writes.stream())
         .flatMap(section -> section.last("maxconn").flatMap(line -> line.word(1)).stream());
   }
 }
