@@ -72,11 +72,15 @@ public record CertifiedEvidence(
       changes.addAll(changed);
       if (changed.isEmpty()) {
         // A trial that could not be run has no verdicts, and may have no readable evidence.
-        if (!trial.promises().isEmpty()) {
-          contradictions.addAll(
-              contradictions(trial, ObjectiveChecks.of(plan, trial.scenario(), folder), run));
+        Safety evaluated;
+        if (trial.promises().isEmpty()) {
+          evaluated = KeptRuns.safety(run.path());
+        } else {
+          Scenario scenario = ObjectiveChecks.of(plan, trial.scenario(), folder);
+          Evidence evidence = run.read();
+          contradictions.addAll(contradictions(trial, scenario, run, evidence));
+          evaluated = KeptRuns.safety(run.path(), Safety.of(evidence));
         }
-        Safety evaluated = KeptRuns.safety(run.path());
         trials.set(i, trial.with(trial.safety().orElse(evaluated).withViolationsOf(evaluated)));
         trial.safety().stream()
             .flatMap(stated -> unfounded(stated, evaluated))
@@ -142,8 +146,8 @@ public record CertifiedEvidence(
             && !stated.applicationLoss().equals(shown.applicationLoss()));
   }
 
-  private static List<String> contradictions(TrialRecord trial, Scenario scenario, RunFolder run) {
-    Evidence evidence = run.read();
+  private static List<String> contradictions(
+      TrialRecord trial, Scenario scenario, RunFolder run, Evidence evidence) {
     List<String> contradictions = new ArrayList<>();
     for (Verdict verdict : Judgement.of(scenario, evidence).verdicts()) {
       Found certified = trial.promises().get(verdict.promise());

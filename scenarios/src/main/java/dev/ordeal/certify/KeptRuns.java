@@ -36,7 +36,11 @@ public final class KeptRuns {
    * cut off counts too: running the trial again must not hide it.
    */
   public static Safety safety(Path run) {
-    Safety last = safetyOfAttempt(run);
+    return safety(run, safetyOfAttempt(run));
+  }
+
+  /** The same, if the evidence in the folder is known to show {@code last}. */
+  static Safety safety(Path run, Safety last) {
     Safety first = safetyOfAttempt(run.resolveSibling(run.getFileName() + UnrecordedTrial.ASIDE));
     return last.withViolationsOf(first);
   }

@@ -65,7 +65,7 @@ record TrialRecorder(CertificationPlan plan, Path folder) {
         found.values().stream()
             .map(Found::outcome)
             .reduce(completed ? Outcome.PASS : Outcome.INCONCLUSIVE, Outcome::worse);
-    Safety safety = run.safety();
+    Safety safety = run.safety(finished);
     List<Safety> before =
         earlier.stream()
             .map(StoredTrial::trial)

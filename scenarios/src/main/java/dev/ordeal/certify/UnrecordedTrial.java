@@ -100,8 +100,11 @@ record UnrecordedTrial(TrialSet set, long seed, Path folder) {
   }
 
   /** Lost writes and split brain in the trial, after it has run. */
-  Safety safety() {
-    return KeptRuns.safety(folder);
+  Safety safety(FinishedTrial finished) {
+    Safety measured = finished.safety().measured();
+    return measured.equals(Safety.UNKNOWN)
+        ? KeptRuns.safety(folder)
+        : KeptRuns.safety(folder, measured);
   }
 
   /** Marks the events so far as all that count. */
