@@ -58,12 +58,8 @@ choose_options() {
       [ ! -r $pages ] || grep -qs '\[never\]' $pages || options+=(-XX:+UseTransparentHugePages)
       # A simulation runs one task at a time, but `explore` runs one on each CPU.
       [ "$2" = explore ] || options+=(-Djdk.virtualThreadScheduler.parallelism=1)
-      # A single run ends before the optimizing compiler pays off. In a series of runs most code is called
-      # only a few times per run, so lower the thresholds to have it compiled within the first dozen runs.
-      case $2 in
-        run | show) options+=(-XX:TieredStopAtLevel=1) ;;
-        explore | trials | compare | certify) options+=(-XX:CompileThresholdScaling=0.1) ;;
-      esac
+      # One run, or the few that a certification keeps, end before the optimizing compiler pays off.
+      case $2 in run | replay | show | verify | merge) options+=(-XX:TieredStopAtLevel=1) ;; esac
       ;;
   esac
   # At its original address, the cache is mapped without being rewritten.
