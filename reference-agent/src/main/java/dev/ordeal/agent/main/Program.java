@@ -24,6 +24,7 @@ import dev.ordeal.agent.postgres.PostgresServer;
 import dev.ordeal.agent.postgres.local.LocalServer;
 import dev.ordeal.agent.postgres.process.InstalledServer;
 import dev.ordeal.agent.postgres.process.ServerSettings;
+import dev.ordeal.agent.processes.Signals;
 import dev.ordeal.agent.rest.RestServer;
 import dev.ordeal.agent.store.KeyValueDcs;
 import dev.ordeal.agent.store.StoreAccess;
@@ -33,6 +34,7 @@ import dev.ordeal.world.TaskFailed;
 import dev.ordeal.world.TaskGroup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +47,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class Program {
   private static final int USAGE_ERROR = 2;
+
+  /** Until then the CPUs are needed to bring the server back. */
+  private static final Duration AFTER_START = Duration.ofSeconds(2);
 
   private Program() {}
 
@@ -204,6 +209,12 @@ public final class Program {
     onSignal("INT", () -> end(code, 0, ended));
     onSignal("HUP", () -> agent.requests().reload());
     agent.start();
+    group.spawnDedicated(
+        "link the call for signals",
+        () -> {
+          world.sleep(AFTER_START);
+          Signals.prepare();
+        });
     ended.await();
     rest.stop();
     agent.stop();

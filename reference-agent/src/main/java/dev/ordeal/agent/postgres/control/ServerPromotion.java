@@ -3,6 +3,7 @@ package dev.ordeal.agent.postgres.control;
 import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.StopMode;
 import dev.ordeal.agent.postgres.process.FileFailure;
+import dev.ordeal.agent.postgres.process.ServerProcess;
 import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -17,6 +18,9 @@ import java.util.SortedMap;
  * in the archive and in {@code pg_wal} is replayed first, unless a recovery target is set.
  */
 public final class ServerPromotion {
+  /** The startup process is woken at this check, and then at doubling intervals. */
+  private static final int FIRST_WAKE = 2;
+
   private final ServerComponents parts;
   private final ServerInspection inspection;
   private final ServerStop stop;
@@ -163,8 +167,13 @@ public final class ServerPromotion {
     requested = Optional.of(new Request(starts, startup));
     Optional<Long> inRecovery = startup;
     var conflicts = new RecoveryConflicts(parts, "the promotion");
-    while (inRecovery.equals(startup)) {
+    for (int checks = 1; inRecovery.equals(startup); checks++) {
       conflicts.endIfDue();
+      if (checks >= FIRST_WAKE && Integer.bitCount(checks) == 1) {
+        // A request that arrives during an attempt to connect is followed by the rest of
+        // wal_retrieve_retry_interval (WaitForWALToBecomeAvailable).
+        parts.postmaster().child(startup.get()).ifPresent(ServerProcess.Child::wake);
+      }
       parts.pauseBetweenChecks();
       inRecovery = parts.queries().startupInRecovery();
     }

@@ -4,6 +4,7 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.processes.ProcessStatus;
 import dev.ordeal.agent.processes.ServerIdentity;
 import dev.ordeal.agent.processes.ServerProcesses;
+import dev.ordeal.agent.processes.Signals;
 import dev.ordeal.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,18 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Controls the postmaster, started by this agent or adopted from a previous one. A zombie counts as
  * ended.
  */
 public final class Postmaster implements ServerProcess {
-  private static final Logger LOG = LoggerFactory.getLogger(Postmaster.class);
+
   private static final Duration ADOPTED_POLL_INTERVAL = Duration.ofMillis(50);
 
   private final ServerSettings settings;
@@ -282,17 +280,7 @@ public final class Postmaster implements ServerProcess {
 
   @Override
   public boolean signal(Signal signal) {
-    return handle().filter(postmaster -> send(signal, postmaster.pid())).isPresent();
-  }
-
-  private boolean send(Signal signal, long pid) {
-    List<String> command = settings.command("pg_ctl", "kill", signal.name(), Long.toString(pid));
-    try {
-      return PostgresTool.run(command, Map.of(), Duration.ofSeconds(5)).ok();
-    } catch (PortFailure e) {
-      LOG.warn("could not send SIG{} to the postmaster: {}", signal, e.getMessage());
-      return false;
-    }
+    return handle().filter(postmaster -> Signals.send(postmaster, signal.number())).isPresent();
   }
 
   @Override
@@ -309,7 +297,21 @@ public final class Postmaster implements ServerProcess {
   public Optional<Child> child(long pid) {
     return ProcessHandle.of(pid)
         .filter(found -> found.parent().isPresent() && found.parent().equals(handle()))
-        .map(found -> () -> found.isAlive() && found.destroy());
+        .map(LocalChild::new);
+  }
+
+  private record LocalChild(ProcessHandle process) implements Child {
+    @Override
+    public boolean terminate() {
+      return process.isAlive() && process.destroy();
+    }
+
+    @Override
+    public void wake() {
+      if (process.isAlive()) {
+        Signals.send(process, Signal.HUP.number());
+      }
+    }
   }
 
   @Override

@@ -9,11 +9,22 @@ public interface ServerProcess {
   /** What the postmaster can be asked to do. */
   enum Signal {
     /** Reload the configuration. */
-    HUP,
+    HUP(1),
     /** Fast shutdown. */
-    INT,
+    INT(2),
     /** Immediate shutdown. */
-    QUIT
+    QUIT(3);
+
+    private final int number;
+
+    Signal(int number) {
+      this.number = number;
+    }
+
+    /** The same on every architecture. */
+    int number() {
+      return number;
+    }
   }
 
   /** Adopts a server that is already running. */
@@ -68,6 +79,9 @@ public interface ServerProcess {
   interface Child {
     /** SIGTERM, as by {@code pg_terminate_backend()}; returns whether it was sent. */
     boolean terminate();
+
+    /** SIGHUP, which ends a sleep of the process. */
+    default void wake() {}
   }
 
   /** Kills every process of the server. */

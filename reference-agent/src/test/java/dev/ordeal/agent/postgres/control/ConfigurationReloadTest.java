@@ -10,11 +10,13 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.postgres.Servers;
 import dev.ordeal.agent.postgres.local.LocalServer;
+import dev.ordeal.agent.postgres.process.ServerProcess;
 import dev.ordeal.world.RealWorld;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -26,26 +28,41 @@ final class ConfigurationReloadTest {
   @TempDir Path folder;
   private ServerComponents parts;
   private ConfigurationReload reload;
+  private final List<Object> signals = new ArrayList<>();
+  private boolean refusesSignals;
 
-  /** Replaces the server by a shell, and pg_ctl by a program that records its signals. */
+  /** Replaces the server by a shell that handles SIGHUP when told to. */
   @BeforeEach
   void startServer() throws IOException {
     Files.createDirectories(folder.resolve("data/global"));
-    Files.createDirectories(folder.resolve("bin"));
+
     Files.writeString(folder.resolve("data/PG_VERSION"), "17\n");
     Files.writeString(folder.resolve("data/global/pg_control"), "");
     String server =
         """
         cd "$0"
         until [ -e proceed ]; do sleep 0.02; done
-        trap : HUP
+        trap "touch reloaded" HUP
         touch handles-signals
         while [ -e proceed ]; do sleep 0.1; done
         """;
     var local =
         LocalServer.of(
             RealWorld.of(1), Servers.onSocket(folder, Servers.by("true", false, Map.of())));
-    parts = local.parts();
+    ServerComponents real = local.parts();
+    parts =
+        ServerComponents.of(
+            real.world(),
+            real.group(),
+            "orders",
+            real.name(),
+            local.installation().settings()::commands,
+            new ServerComponents.Ports(
+                recordingSignals(real.postmaster()),
+                real.directory(),
+                real.configuration(),
+                real.queries(),
+                real.upstream()));
     reload = new ConfigurationReload(parts);
     local
         .postmaster()
@@ -62,16 +79,15 @@ final class ConfigurationReloadTest {
     parts.postmaster().pid().flatMap(ProcessHandle::of).ifPresent(ProcessHandle::destroyForcibly);
   }
 
-  private void pgCtlExitsWith(int code) throws IOException {
-    Path tool = folder.resolve("bin/pg_ctl");
-    Files.writeString(
-        tool, "#!/bin/sh\necho \"$2\" >>\"" + folder + "/signals\"\nexit " + code + "\n");
-    Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwx------"));
-  }
-
-  private List<String> signals() throws IOException {
-    Path file = folder.resolve("signals");
-    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  private ServerProcess recordingSignals(ServerProcess real) {
+    return (ServerProcess)
+        Proxy.newProxyInstance(
+            ServerProcess.class.getClassLoader(),
+            new Class<?>[] {ServerProcess.class},
+            (_, method, arguments) ->
+                method.getName().equals("signal") && signals.add(arguments[0]) && refusesSignals
+                    ? false
+                    : method.invoke(real, arguments));
   }
 
   /** The program has no socket in this folder, so the reload reads nothing from a server. */
@@ -90,30 +106,31 @@ final class ConfigurationReloadTest {
   @Test
   void a_reload_that_failed_is_requested_again_although_no_file_changes() throws IOException {
     installSignalHandlers();
-    pgCtlExitsWith(1);
+    refusesSignals = true;
     assertThatThrownBy(() -> reload.configure(workMemory("8MB"), false))
         .isInstanceOf(PortFailure.Unavailable.class)
         .hasMessage(
             "could not send SIGHUP to PostgreSQL to reload its configuration; check that the agent"
                 + " runs as the owner of the server");
-    pgCtlExitsWith(0);
+    refusesSignals = false;
     reload.configure(workMemory("8MB"), false);
-    assertThat(signals()).containsExactly("HUP", "HUP");
+    assertThat(signals).containsExactly(ServerProcess.Signal.HUP, ServerProcess.Signal.HUP);
     reload.configure(workMemory("8MB"), false);
-    assertThat(signals()).containsExactly("HUP", "HUP");
+    assertThat(signals).containsExactly(ServerProcess.Signal.HUP, ServerProcess.Signal.HUP);
   }
 
   /** The default action of SIGHUP would end the postmaster. */
   @Test
   void a_reload_waits_until_a_starting_server_handles_the_signal() throws IOException {
-    pgCtlExitsWith(0);
+
     reload.configure(workMemory("8MB"), false);
-    assertThat(signals()).isEmpty();
+    assertThat(signals).isEmpty();
 
     installSignalHandlers();
     assertThat(parts.configuration().isPending()).isTrue();
     reload.configure(workMemory("8MB"), false);
-    assertThat(signals()).containsExactly("HUP");
+    assertThat(signals).containsExactly(ServerProcess.Signal.HUP);
     assertThat(parts.configuration().isPending()).isFalse();
+    await().until(() -> Files.exists(folder.resolve("reloaded")));
   }
 }

@@ -14,7 +14,6 @@ import dev.ordeal.world.RealWorld;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -101,13 +100,11 @@ class CallbacksTest {
         .containsExactly("on_role_change demoted orders", "on_stop primary orders");
   }
 
-  /** The server is a program that sleeps, and pg_ctl a script that kills it. */
+  /** The server is a program that sleeps. */
   @Test
   void stopping_a_running_server_runs_on_stop() throws Exception {
     configure(Map.of("on_stop", noting(":")));
-    Path pgCtl = Files.createDirectories(folder.resolve("bin")).resolve("pg_ctl");
-    Files.writeString(pgCtl, "#!/bin/sh\nkill \"$3\"\n");
-    Files.setPosixFilePermissions(pgCtl, PosixFilePermissions.fromString("rwx------"));
+
     Path data = Files.createDirectories(settings.dataDirectory());
     Path program = Files.createSymbolicLink(folder.resolve("postgres"), Path.of("/bin/sleep"));
     Process process = new ProcessBuilder(program.toString(), "60").directory(data.toFile()).start();
