@@ -36,6 +36,9 @@ public interface DataFiles {
   /** The output of pg_controldata; empty if the data is incomplete or cannot be read. */
   Optional<ControlData> control();
 
+  /** Prepares the next {@link #control} in the background, so that a crash does not wait for it. */
+  default void readControlAhead() {}
+
   /** Start of the shutdown checkpoint of a cleanly stopped primary; returns at once. */
   Optional<Lsn> shutdownCheckpoint();
 

@@ -91,6 +91,9 @@ public final class ServerInspection {
       systemIdentifier = answer.instance().systemIdentifier();
       replayPaused = answer.replayPaused();
       parts.directory().growReserve();
+      if (answer.role() == Role.PRIMARY) {
+        parts.directory().readControlAhead();
+      }
       Server seen =
           new Server(
               parts.state().get(),

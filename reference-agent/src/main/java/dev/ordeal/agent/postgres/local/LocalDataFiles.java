@@ -14,6 +14,7 @@ import dev.ordeal.agent.postgres.storage.TimelineFiles;
 import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
 import dev.ordeal.agent.postgres.storage.WalDiskProbe;
 import dev.ordeal.names.Lsn;
+import dev.ordeal.world.TaskGroup;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,8 @@ record LocalDataFiles(
     DiskReserve reserve,
     RecordFile recordFile,
     ControlFile controlFile,
-    SlotCopies slotCopies)
+    SlotCopies slotCopies,
+    TaskGroup group)
     implements DataFiles {
   @Override
   public Server.DataDirectory state() {
@@ -69,6 +71,11 @@ record LocalDataFiles(
   @Override
   public Optional<ControlData> control() {
     return controlFile.read();
+  }
+
+  @Override
+  public void readControlAhead() {
+    controlFile.readAhead(group);
   }
 
   @Override

@@ -41,7 +41,8 @@ public record LocalServer(
             DiskReserve.beside(directory),
             RecordFile.beside(directory.path(), settings.scope()),
             new ControlFile(settings, directory),
-            slotCopies);
+            slotCopies,
+            world.group("data directory"));
     var ports =
         new ServerComponents.Ports(
             postmaster,
