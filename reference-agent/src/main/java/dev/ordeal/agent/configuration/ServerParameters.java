@@ -146,9 +146,10 @@ public final class ServerParameters {
    *
    * @param include the file that is read first: the original one, or {@code custom_conf}
    * @param parameters sorted by name
+   * @param defaults further lines that all others override
    */
-  public static String text(String include, SortedMap<String, String> parameters) {
-    var text = new StringBuilder(DO_NOT_EDIT).append(DEFAULTS);
+  public static String text(String include, SortedMap<String, String> parameters, String defaults) {
+    var text = new StringBuilder(DO_NOT_EDIT).append(DEFAULTS).append(defaults);
     if (parameters.containsKey("primary_conninfo")) {
       text.append(DEFAULTS_OF_STANDBY);
     }

@@ -57,12 +57,13 @@ public final class GuardianProcess implements GuardianControl, AutoCloseable {
 
   /**
    * Keeps the guardian running without a deadline, so that a promotion need not wait for its start.
+   * Without a server it has nothing to guard, and its start would slow down a rewind.
    */
   @Override
   public void release() {
     lease.release();
     synchronized (this) {
-      if (process == null || !process.isAlive()) {
+      if ((process == null || !process.isAlive()) && lease.server().isPresent()) {
         start();
       }
     }

@@ -74,7 +74,7 @@ class ServerParametersTest {
     SortedMap<String, String> parameters =
         inFile(effective(Map.of("Wal_Receiver_Timeout", "3s")), Optional.empty());
     parameters.put("primary_conninfo", "");
-    assertThat(ServerParameters.text("/etc/custom.conf", parameters).lines())
+    assertThat(ServerParameters.text("/etc/custom.conf", parameters, "").lines())
         .filteredOn(line ->
             line.toLowerCase(Locale.ROOT).contains("_timeout") || line.startsWith("include"))
         .containsExactly(
@@ -115,7 +115,7 @@ class ServerParametersTest {
     SortedMap<String, String> parameters = new TreeMap<>();
     parameters.put("search_path", "\"$user\", 'a'");
     parameters.put("archive_command", "copy C:\\x");
-    assertThat(ServerParameters.text("postgresql.base.conf", parameters))
+    assertThat(ServerParameters.text("postgresql.base.conf", parameters, ""))
         .endsWith(
             """
             include 'postgresql.base.conf'
@@ -130,7 +130,7 @@ class ServerParametersTest {
   void a_value_of_several_lines_stands_on_one() {
     SortedMap<String, String> parameters =
         new TreeMap<>(Map.of("archive_command", "cp %p\n/a\r\n"));
-    assertThat(ServerParameters.text("x", parameters))
+    assertThat(ServerParameters.text("x", parameters, ""))
         .endsWith("\narchive_command = 'cp %p\\n/a\\r\\n'\n");
   }
 

@@ -27,6 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Writes the configuration files that the agent manages. */
 public final class ConfigurationFiles implements ConfigurationWriter {
@@ -57,11 +59,12 @@ public final class ConfigurationFiles implements ConfigurationWriter {
       // report a pending restart after a reload.
       SortedMap<String, String> values = wanted(dynamic, synchronousNames);
       if (replica) {
-        values.putAll(recovery(dynamic, upstream));
+        Predicate<String> isIncluded = IncludedFiles.parameters(included());
+        values.putAll(recovery(dynamic, upstream, isIncluded));
         // Only where needed: without them after a promotion, each reload would report errors.
         RecoveryParameters.withoutTarget()
             .forEach((name, value) -> {
-              if (IncludedFiles.set(included(), name)) {
+              if (isIncluded.test(name)) {
                 values.put(name, value);
               }
             });
@@ -110,7 +113,9 @@ public final class ConfigurationFiles implements ConfigurationWriter {
   private boolean writeMain(SortedMap<String, String> values) throws IOException {
     String include = folder.custom().orElse(String.valueOf(folder.base().getFileName()));
     written = refused.omitRejectedFrom(values);
-    return folder.write(folder.main(), ServerParameters.text(include, written));
+    return folder.write(
+        folder.main(),
+        ServerParameters.text(include, written, FileSystemSync.defaults(majorVersion())));
   }
 
   @Override
@@ -151,13 +156,18 @@ public final class ConfigurationFiles implements ConfigurationWriter {
         .arguments(folder.main());
   }
 
-  /**
-   * Arguments for pg_rewind, which starts the server of a crashed target and expects its
-   * configuration in the data directory. Before PostgreSQL 15 no other path can be given; an empty
-   * file is enough.
-   */
   @Override
   public List<String> forRewind() {
+    return Stream.concat(
+            locationForRewind().stream(), FileSystemSync.forRewind(majorVersion()).stream())
+        .toList();
+  }
+
+  /**
+   * pg_rewind starts the server of a crashed target and expects its configuration in the data
+   * directory. Before PostgreSQL 15 no other path can be given; an empty file is enough.
+   */
+  private List<String> locationForRewind() {
     if (settings.isConfiguredInData()) {
       return List.of();
     }
@@ -209,10 +219,11 @@ public final class ConfigurationFiles implements ConfigurationWriter {
         dynamic.postgresql().parameters(), listen, settings.scope());
   }
 
-  private Map<String, String> recovery(DynamicSettings dynamic, Optional<Upstream> upstream) {
+  private Map<String, String> recovery(
+      DynamicSettings dynamic, Optional<Upstream> upstream, Predicate<String> isIncluded) {
     ServerSettings.User user = settings.logins().replication();
     SortedMap<String, String> options = new TreeMap<>(user.connection());
-    if (upstream.isPresent() && !isConfigured(dynamic, "wal_sender_timeout")) {
+    if (upstream.isPresent() && !isConfigured(dynamic, isIncluded, "wal_sender_timeout")) {
       ConnectionStrings.endSilentSender(options);
     }
     return RecoveryParameters.of(
@@ -230,10 +241,10 @@ public final class ConfigurationFiles implements ConfigurationWriter {
     return folder.custom().map(folder.main()::resolveSibling).orElse(folder.base());
   }
 
-  private boolean isConfigured(DynamicSettings dynamic, String name) {
+  private boolean isConfigured(DynamicSettings dynamic, Predicate<String> isIncluded, String name) {
     return dynamic.postgresql().parameters().keySet().stream().anyMatch(name::equalsIgnoreCase)
-        || IncludedFiles.set(included(), name)
-        || IncludedFiles.set(directory.resolve("postgresql.auto.conf"), name);
+        || isIncluded.test(name)
+        || IncludedFiles.parameters(directory.resolve("postgresql.auto.conf")).test(name);
   }
 
   private int majorVersion() {

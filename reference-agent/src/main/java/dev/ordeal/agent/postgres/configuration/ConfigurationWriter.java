@@ -48,7 +48,7 @@ public interface ConfigurationWriter {
    */
   List<String> commandLine(DynamicSettings dynamic, Optional<ControlData> control);
 
-  /** Arguments for pg_rewind that locate the configuration. */
+  /** Arguments for pg_rewind that locate the configuration and select how it flushes files. */
   List<String> forRewind();
 
   /** All configured parameters, in the file or on the command line. */

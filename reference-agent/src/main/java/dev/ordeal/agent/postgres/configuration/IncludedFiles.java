@@ -6,9 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,38 +21,41 @@ final class IncludedFiles {
   private static final int DEEPEST = 10;
 
   /** A name and the beginning of its value, quoted or not. */
-  private static final Pattern LINE =
-      Pattern.compile("(?m)^[ \\t]*([\\w.]+)[ \\t=]*(?:'([^'\\n]*)'|([^\\s#]*))");
+  private static final Pattern LINE = Pattern.compile("([\\w.]+)[ \\t=]*(?:'([^']*)'|([^\\s#]*))");
 
   private IncludedFiles() {}
 
-  /** Whether any of them sets the parameter; a file that cannot be read might. */
-  static boolean set(Path file, String parameter) {
+  /** Tells whether any of them sets a parameter; a file that cannot be read might. */
+  static Predicate<String> parameters(Path file) {
+    Set<String> names = new HashSet<>();
     try {
-      return set(file, parameter, 0);
+      collect(file, names, 0);
+      return names::contains;
     } catch (IOException | InvalidPathException e) {
-      return true;
+      return _ -> true;
     }
   }
 
-  private static boolean set(Path file, String parameter, int depth) throws IOException {
+  private static void collect(Path file, Set<String> names, int depth) throws IOException {
     if (depth > DEEPEST || Files.notExists(file)) {
-      return false;
+      return;
     }
-    Matcher line = LINE.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
-    while (line.find()) {
-      String name = line.group(1).toLowerCase(Locale.ROOT);
-      if (name.equals(parameter)) {
-        return true;
+    for (String text :
+        new String(Files.readAllBytes(file), StandardCharsets.UTF_8).split("\n", -1)) {
+      // Most lines are comments, and a vote waits for this.
+      if (text.isEmpty() || text.charAt(0) == '#') {
+        continue;
       }
-      for (Path other :
-          included(file, name, Objects.requireNonNullElse(line.group(2), line.group(3)))) {
-        if (set(other, parameter, depth + 1)) {
-          return true;
+      Matcher line = LINE.matcher(text.stripLeading());
+      if (line.lookingAt()) {
+        String name = line.group(1).toLowerCase(Locale.ROOT);
+        names.add(name);
+        for (Path other :
+            included(file, name, Objects.requireNonNullElse(line.group(2), line.group(3)))) {
+          collect(other, names, depth + 1);
         }
       }
     }
-    return false;
   }
 
   private static List<Path> included(Path file, String directive, String value) throws IOException {

@@ -159,7 +159,7 @@ public final class ServerConfiguration {
     return files.commandLine(dynamic, control);
   }
 
-  /** Arguments for pg_rewind that locate the configuration. */
+  /** Arguments for pg_rewind that locate the configuration and select how it flushes files. */
   public List<String> forRewind() {
     return files.forRewind();
   }

@@ -304,6 +304,8 @@ public final class ReplicaCreation {
     SortedMap<String, String> source =
         connection(leader.host(), leader.port(), settings.logins().rewind());
     source.put(ConnectionStrings.WHICH_SERVER, "read-write");
+    // The source would spend longer compiling the query for its files than running it.
+    source.put("options", "-cjit=off");
     rewind.run(leader, ConnectionStrings.text(source), passwordOf(settings.logins().rewind()));
   }
 
