@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.CyclePace;
 import dev.ordeal.agent.policy.election.Precedence;
+import dev.ordeal.agent.policy.model.Action;
 import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
@@ -19,6 +20,7 @@ import dev.ordeal.world.TaskFailed;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -28,6 +30,12 @@ import java.util.Optional;
 public final class Agent {
   private static final Duration RELEASE_POLL = Duration.ofMillis(10);
   private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(1);
+
+  /**
+   * How long a promotion or the start of a primary has the CPUs and the store to itself, before the
+   * upkeep of its cycle and the next cycles. Most end within this time.
+   */
+  private static final Duration HEAD_START = Duration.ofMillis(200);
 
   private final AgentParts parts;
   private final World world;
@@ -45,6 +53,7 @@ public final class Agent {
   private final MemberKey memberKey;
   private final RecordKeeper recordKeeper;
   private final CycleSleep cycleSleep;
+  private final Shortcuts shortcuts = new Shortcuts();
   private final LogicalSlotTask logicalSlots;
   private final LeaderProbe leaderProbe;
   private final IsolationWatch isolation;
@@ -78,7 +87,8 @@ public final class Agent {
             parts.log(),
             () -> wakes.put(new WakeReason.LeaseChanged()));
     this.jobs = new JobRunner(world, group, wakes, parts.log());
-    this.leaderProbe = new LeaderProbe(parts, group, () -> wakes.put(new WakeReason.Requested()));
+    this.leaderProbe =
+        new LeaderProbe(parts, group, () -> wakes.put(new WakeReason.ContactChanged()));
     this.observer =
         new Observer(parts, agentState, keeper, jobs, pending, group, leaderProbe::contact);
     this.requests = new AgentRequests(parts, channel, jobs, pending, wakes, group);
@@ -124,9 +134,15 @@ public final class Agent {
   /** Starts the agent; returns at once. */
   public void start() {
     parts.postgres().whenServerEnds(() -> wakes.put(new WakeReason.ServerEnded()));
-    parts.dcs().watch(key -> wakes.put(new WakeReason.StoreChanged(key)));
+    parts
+        .dcs()
+        .watch(key -> {
+          observer.storeChanged(key);
+          wakes.put(new WakeReason.StoreChanged(key));
+        });
     keeper.start(group);
-    group.spawn("cycle", this::run);
+    // A virtual thread takes longer to wake, and a cycle waits many times.
+    group.spawnDedicated("cycle", this::run);
   }
 
   /**
@@ -170,6 +186,7 @@ public final class Agent {
    */
   private void run() {
     boolean failed = false;
+    List<WakeReason> reasons = List.of();
     while (!stopped) {
       try {
         if (failed) {
@@ -177,7 +194,8 @@ public final class Agent {
           cycleSleep.await(world.monotonic());
         }
         failed = true;
-        cycleSleep.await(runCycle());
+        reasons = cycleSleep.await(runCycle(shortcuts.isOnlyEndOfPrimary(reasons)));
+        shortcuts.forBallot(reasons).filter(_ -> !stopped).ifPresent(this::takeBallotStep);
         failed = false;
       } catch (RuntimeException e) {
         cycleFailed(e);
@@ -187,14 +205,40 @@ public final class Agent {
     }
   }
 
+  /**
+   * Opening a ballot and voting become due by a probe or by the time, so they need not wait for a
+   * new observation of the store and the server. Their requests fail if the store has changed. They
+   * run between two cycles, never beside one: a cycle that has not seen the ballot could connect
+   * the server again after its vote.
+   */
+  private void takeBallotStep(Observation last) {
+    Observation seen = observer.withLatestProbe(last);
+    if (!Suspicion.exists(seen)) {
+      return;
+    }
+    Decision decision = parts.policy().decide(seen);
+    if (decision.opensBallotOrVotes()) {
+      log(decision);
+      actor.act(seen, decision);
+      keeper.cycleEnded();
+      cycleSleep.await(world.monotonic());
+    }
+  }
+
   private void cycleFailed(RuntimeException error) {
     parts.log().internalError("the HA cycle", error);
     world.sleep(PAUSE_AFTER_ERROR);
   }
 
-  /** Runs one cycle; returns when the next one is due. */
-  private Moment runCycle() {
-    Observation seen = observer.observe(settings);
+  /**
+   * Runs one cycle; returns when the next one is due.
+   *
+   * @param primaryEnded whether the last read of the store will do if the server has crashed
+   */
+  private Moment runCycle(boolean primaryEnded) {
+    shortcuts.forget();
+    Observation seen =
+        primaryEnded ? observer.observeEndOfPrimary(settings) : observer.observe(settings);
     settings = seen.settings();
     HaPolicy.standing(seen).forEach(standing -> actor.act(seen, standing));
     configuration.keep(seen);
@@ -224,11 +268,28 @@ public final class Agent {
       // have to wait for a new lease.
       agentState.failsafeEnded();
     }
-    finishCycle(seen);
+    boolean beganJob = jobs.begun() != jobsBefore;
+    boolean jobActive = seen.job().isPresent() || beganJob;
+    boolean holdsKey = seen.isNamedLeader() || tookKey;
+    boolean isOutdated = false;
+    if (beganJob && getsHeadStart(seen, decision)) {
+      publish(seen, outcome, holdsKey, jobActive);
+      isOutdated = jobs.lastEndsWithin(HEAD_START);
+    }
+    if (!isOutdated) {
+      finishCycle(seen, beganJob);
+      publish(seen, outcome, holdsKey, jobActive);
+    }
     keeper.cycleEnded();
-    boolean jobActive = seen.job().isPresent() || jobs.begun() != jobsBefore;
-    publish(seen, outcome, seen.isNamedLeader() || tookKey, jobActive);
+    shortcuts.cycleEnded(seen, decision);
     return memberKey.dueBy(CyclePace.due(seen, keeper.view(), jobs.current().isPresent()));
+  }
+
+  /** With fast failover, a leader that restarts its server must be quick to close a ballot. */
+  private static boolean getsHeadStart(Observation seen, Decision decision) {
+    return decision.promotes()
+        || (decision.actions().contains(new Action.StartAsPrimary())
+            && FastFailover.timeout(seen).isEmpty());
   }
 
   /** Runs the callbacks for role changes that no job causes; jobs run their own. */
@@ -285,14 +346,14 @@ public final class Agent {
   }
 
   /** The end of every cycle: maintains the slots, then writes the member key. */
-  private void finishCycle(Observation seen) {
+  private void finishCycle(Observation seen, boolean beganJob) {
     boolean answers =
         seen.server().isRunning()
             && observer.hasNewAnswer()
             && seen.fromServer().silentSince().queries().isEmpty();
     boolean isVoting =
         Suspicion.isUrgent(seen) || (seen.store().ballot().isPresent() && Suspicion.exists(seen));
-    if (answers && !isVoting && seen.knowsSlots() && jobs.current().isEmpty()) {
+    if (answers && !isVoting && seen.knowsSlots() && !beganJob && jobs.current().isEmpty()) {
       try {
         boolean leads = seen.leads() || seen.fromPeers().failsafeAgreed();
         agentState.slotsKept(

@@ -33,6 +33,11 @@ final class BoundedQuery<T> {
     return fresh(limit).or(() -> last);
   }
 
+  /** The previous result, without a query. */
+  Optional<T> last() {
+    return last;
+  }
+
   /**
    * The result of a query that began after this call. One that is still running is waited for
    * first; {@code limit} applies to each of the two.

@@ -8,6 +8,8 @@ import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -29,20 +31,22 @@ record CycleSleep(
   private static final Set<String> IGNORED_KEYS =
       Set.of("status", "optime/leader", "released", "acquired");
 
-  /** Sleeps until {@code next} or an event that needs a new cycle. */
-  void await(Moment next) {
-    while (!stopped.getAsBoolean()) {
-      Duration left = next.since(parts.world().monotonic());
+  /**
+   * Sleeps until {@code next} or an event that needs a new cycle.
+   *
+   * @return the events that need one, which is none if only the time has come
+   */
+  List<WakeReason> await(Moment next) {
+    List<WakeReason> reasons = new ArrayList<>();
+    while (true) {
+      // Once a cycle is due, it covers all other events that have arrived too.
+      boolean isDue = !reasons.isEmpty() || stopped.getAsBoolean();
+      Duration left = isDue ? Duration.ZERO : next.since(parts.world().monotonic());
       Optional<WakeReason> wake = wakes.take(max(left, Duration.ZERO));
-      if (wake.isEmpty() || needsCycle(wake.get())) {
-        break;
+      if (wake.isEmpty()) {
+        return reasons;
       }
-    }
-    // The next cycle covers all other events that have arrived too.
-    Optional<WakeReason> more = wakes.take(Duration.ZERO);
-    while (more.isPresent()) {
-      needsCycle(more.get());
-      more = wakes.take(Duration.ZERO);
+      wake.filter(this::needsCycle).ifPresent(reasons::add);
     }
   }
 
@@ -66,7 +70,7 @@ record CycleSleep(
         requests.jobEnded(job, Optional.of("overtaken"));
         yield false;
       }
-      case WakeReason.LeaseChanged(), WakeReason.Requested() -> true;
+      case WakeReason.LeaseChanged(), WakeReason.ContactChanged(), WakeReason.Requested() -> true;
     };
   }
 

@@ -124,6 +124,13 @@ final class JobRunner {
     return begun;
   }
 
+  /**
+   * Whether the job that began last ends within {@code limit}; only for the task that begins them.
+   */
+  boolean lastEndsWithin(Duration limit) {
+    return tasks.getLast().join(limit);
+  }
+
   /** Begins no more jobs: the agent is stopping, and a server that it stops must stay down. */
   void close() {
     closed = true;

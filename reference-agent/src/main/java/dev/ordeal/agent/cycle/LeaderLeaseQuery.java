@@ -17,9 +17,13 @@ import java.util.Optional;
 final class LeaderLeaseQuery {
   private static final Duration LIMIT = Duration.ofMillis(100);
 
+  /** How long after the start of a ballot or a promotion the store is not asked. */
+  private static final Duration PAUSE = Duration.ofMillis(300);
+
   private final AgentParts parts;
   private final BoundedQuery<Optional<RemainingLease>> query;
   private volatile LeaseId queriedLease = LeaseId.NONE;
+  private Optional<Moment> changingSince = Optional.empty();
 
   LeaderLeaseQuery(AgentParts parts, TaskGroup group) {
     this.parts = parts;
@@ -45,10 +49,25 @@ final class LeaderLeaseQuery {
       return Optional.empty();
     }
     queriedLease = lease.get();
-    return query
-        .latest(LIMIT)
+    return answer(store)
         .flatMap(answer -> answer)
         .filter(answer -> answer.lease().equals(lease.get()));
+  }
+
+  /**
+   * A ballot and a promotion do not depend on the lease, and their cycles follow each other
+   * closely.
+   */
+  private Optional<Optional<RemainingLease>> answer(StoreView store) {
+    Moment now = parts.world().monotonic();
+    boolean isChanging =
+        store.ballot().isPresent()
+            || (store.leader().isPresent()
+                && store.timelines().claim().timeline() > store.timeline());
+    changingSince = isChanging ? changingSince.or(() -> Optional.of(now)) : Optional.empty();
+    return changingSince.filter(since -> now.isBefore(since.plus(PAUSE))).isPresent()
+        ? query.last()
+        : query.latest(LIMIT);
   }
 
   private Optional<RemainingLease> ask() {

@@ -17,12 +17,14 @@ import dev.ordeal.agent.policy.model.Observation.ThisNode;
 import dev.ordeal.agent.policy.model.PeerAnswer;
 import dev.ordeal.agent.policy.model.RemainingLease;
 import dev.ordeal.agent.policy.model.Server;
+import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SilentSince;
 import dev.ordeal.agent.policy.model.Stall;
 import dev.ordeal.agent.policy.model.StoreCapability;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.TakeoverDelay;
 import dev.ordeal.agent.policy.model.WalComparison;
+import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
@@ -53,7 +55,8 @@ final class Observer {
   /** Twice the time measured on two slow, fully loaded CPUs. */
   private static final Duration BETWEEN_TWO_REQUESTS = Duration.ofMillis(300);
 
-  private static final Duration READ_AGAIN = Duration.ofMillis(15);
+  /** In case the watch fails to report the second request. */
+  private static final Duration READ_AGAIN = Duration.ofMillis(50);
 
   private final AgentParts parts;
   private final AgentState agentState;
@@ -65,6 +68,7 @@ final class Observer {
   private final WalComparisonQuery walComparison;
   private final LeaderLeaseQuery leaderLease;
   private final ProgressWatch progress;
+  private final Mailbox<Boolean> leaderChanges;
   private final Function<StoreView, LeaderContact> leaderContact;
   private Optional<Stall> stall = Optional.empty();
   private final DuplicateMemberName duplicateName;
@@ -89,6 +93,7 @@ final class Observer {
       Function<StoreView, LeaderContact> leaderContact) {
     this.leaderContact = leaderContact;
     this.parts = parts;
+    this.leaderChanges = parts.world().mailbox();
     this.agentState = agentState;
     this.role = agentState.channel().role();
     this.keeper = keeper;
@@ -190,6 +195,23 @@ final class Observer {
     Optional<Job> before = jobs.current().or(() -> endedAfter(agentState.jobsRemembered()));
     readStore(known);
     awaitNewLeader(known);
+    return observeWithLastRead(before);
+  }
+
+  /**
+   * After a crash, the restart does not wait for the store. A clean stop may be an operator's, who
+   * has only just turned on maintenance mode.
+   */
+  Observation observeEndOfPrimary(DynamicSettings known) {
+    boolean crashed =
+        serverQuery
+            .fresh(SERVER_LIMIT)
+            .filter(inspection -> inspection.server().state() == ServerState.CRASHED)
+            .isPresent();
+    return crashed ? observeWithLastRead(Optional.empty()) : observe(known);
+  }
+
+  private Observation observeWithLastRead(Optional<Job> before) {
     StoreView store = agentState.store();
     Optional<RemainingLease> lease =
         agentState.storeReachable()
@@ -242,6 +264,26 @@ final class Observer {
     return observation(settings, server, lease, busy, new TreeMap<>(), agreed, comparison);
   }
 
+  /** {@code last} at the present time, without asking the store, the server or a peer. */
+  Observation withLatestProbe(Observation last) {
+    peersAsked = parts.world().monotonic();
+    return observation(
+        last.settings(),
+        last.server(),
+        last.fromStore().leaderLease(),
+        Optional.empty(),
+        new TreeMap<>(),
+        false,
+        WalComparison.UNKNOWN);
+  }
+
+  /** Called by the watch, in any task. */
+  void storeChanged(String key) {
+    if (key.equals("leader")) {
+      leaderChanges.put(true);
+    }
+  }
+
   /** Logs the members that a decision has to do without, when they change. */
   private void reportSilent(Collection<PeerAnswer> answers) {
     List<String> silent =
@@ -278,7 +320,7 @@ final class Observer {
   private void awaitNewLeader(DynamicSettings settings) {
     Moment end = parts.world().monotonic().plus(BETWEEN_TWO_REQUESTS);
     while (isPerhapsHandedOver() && parts.world().monotonic().isBefore(end)) {
-      parts.world().sleep(READ_AGAIN);
+      leaderChanges.take(READ_AGAIN);
       readStore(settings);
     }
   }
@@ -301,6 +343,9 @@ final class Observer {
    * members' agreement by then.
    */
   private void readStore(DynamicSettings settings) {
+    while (leaderChanges.take(Duration.ZERO).isPresent()) {
+      // This read shows that change.
+    }
     Moment now = parts.world().monotonic();
     Duration limit = settings.timing().retryTimeout();
     if (agentState.store().isLeader(parts.identity().name())) {

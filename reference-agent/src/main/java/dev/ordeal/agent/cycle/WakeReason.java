@@ -14,6 +14,9 @@ sealed interface WakeReason {
   /** The lease was granted, lost, or renewed after its deadline. */
   record LeaseChanged() implements WakeReason {}
 
+  /** The leader's server has fallen silent, or answers again. */
+  record ContactChanged() implements WakeReason {}
+
   /** A request arrived, or an action needs the next cycle at once. */
   record Requested() implements WakeReason {}
 

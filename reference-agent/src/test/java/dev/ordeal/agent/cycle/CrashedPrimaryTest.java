@@ -9,6 +9,8 @@ import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
+import dev.ordeal.world.Mailbox;
+import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.TaskGroup;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
 final class CrashedPrimaryTest {
   private static final Duration SOME_TIME = Duration.ofSeconds(10);
 
+  private static final Duration READ = Duration.ofMillis(100);
   private static final Server PRIMARY =
       new Server(
           ServerState.RUNNING,
@@ -39,6 +42,73 @@ final class CrashedPrimaryTest {
 
   private static StoreView ledBy(String name) {
     return StandbyLeaderTest.ledBy(name, Optional.of(Map.of("ttl", 5)));
+  }
+
+  @Test
+  void a_crashed_server_is_started_without_waiting_for_the_store() {
+    assertThat(timeToStart(ServerState.CRASHED)).isZero();
+  }
+
+  @Test
+  void after_a_clean_stop_the_store_is_read_first() {
+    assertThat(timeToStart(ServerState.STOPPED)).isEqualTo(READ);
+  }
+
+  private static Duration timeToStart(ServerState end) {
+    return SimulatedWorld.compute(
+        1,
+        SimulationLimits.USUAL,
+        world -> {
+          AtomicReference<Server> server = new AtomicReference<>(PRIMARY);
+          List<Runnable> onEnd = new ArrayList<>();
+          Mailbox<Moment> cycles = world.mailbox();
+          Mailbox<Moment> starts = world.mailbox();
+          Dcs dcs =
+              Ports.port(
+                  Dcs.class,
+                  method ->
+                      switch (method) {
+                        case "read" -> {
+                          world.sleep(READ);
+                          cycles.put(world.monotonic());
+                          yield ledBy("node1");
+                        }
+                        case "grantLease" -> LeaseId.of(7);
+                        default -> true;
+                      });
+          Postgres postgres =
+              Ports.portOf(
+                  Postgres.class,
+                  (method, arguments) ->
+                      switch (method) {
+                        case "inspect" -> server.get();
+                        case "whenServerEnds" -> onEnd.add((Runnable) arguments[0]);
+                        case "startAsPrimary" -> {
+                          starts.put(world.monotonic());
+                          server.set(PRIMARY);
+                          yield true;
+                        }
+                        case "status", "keptConfiguration", "process" -> Optional.empty();
+                        case "pendingRestart" -> Map.of();
+                        case "keepSlots" -> new TreeMap<String, Lsn>();
+                        case "timelineHistory" -> List.of();
+                        default -> false;
+                      });
+          TaskGroup group = world.group("agent");
+          new Agent(Ports.parts(world, Configured.READER, dcs, postgres), group).start();
+          for (int cycle = 0; cycle < 5; cycle++) {
+            assertThat(cycles.take(SOME_TIME)).isPresent();
+          }
+          world.sleep(READ);
+
+          Server down = Blank.down(PRIMARY);
+          server.set(new Server(end, down.role(), down.data(), down.wal(), down.replication()));
+          Moment ended = world.monotonic();
+          onEnd.forEach(Runnable::run);
+          Duration waited = starts.take(SOME_TIME).orElseThrow().since(ended);
+          group.kill();
+          return waited;
+        });
   }
 
   @Test

@@ -31,6 +31,7 @@ final class StandbyNeeded extends Rule {
         seen.settings().isSynchronous()
             && !seen.settings().paused()
             && seen.storeReachable()
+            && seen.store().ballot().isEmpty()
             && seen.otherLeader().filter(Member::hasAddress).isPresent()
             && seen.server().isReplica()
             && seen.job().isEmpty()
