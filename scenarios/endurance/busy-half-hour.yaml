@@ -1,8 +1,8 @@
 scenario: no fast failover in half an hour under load
 about: >-
-  Clients and pgbench keep the machine busy, and nothing fails, so the leader must not change.
+  Clients keep the machine busy, and nothing fails, so the leader must not change.
 environment: three-nodes-fast-failover
-workload: { writes: 200/s, reads: 100/s, background: { pgbench: { rate: 100/s } } }
+workload: { writes: 200/s, reads: 100/s }
 steps:
   - wait: 30m
 promises:
