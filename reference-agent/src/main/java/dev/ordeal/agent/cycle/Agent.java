@@ -53,7 +53,8 @@ public final class Agent {
   private final MemberKey memberKey;
   private final RecordKeeper recordKeeper;
   private final CycleSleep cycleSleep;
-  private final Shortcuts shortcuts = new Shortcuts();
+  private final Shortcuts shortcuts;
+  private final Voting voting;
   private final LogicalSlotTask logicalSlots;
   private final LeaderProbe leaderProbe;
   private final IsolationWatch isolation;
@@ -70,6 +71,8 @@ public final class Agent {
     this.world = parts.world();
     this.group = group;
     this.wakes = world.mailbox();
+    this.shortcuts = new Shortcuts(world);
+    this.voting = new Voting(parts);
     this.agentState = new AgentState(channel, world.wallClock(), world.monotonic());
     parts.postgres().keptConfiguration().ifPresent(agentState::startWith);
     ClusterRecord saved = parts.postgres().savedRecord().orElse(ClusterRecord.NONE);
@@ -207,9 +210,8 @@ public final class Agent {
 
   /**
    * Opening a ballot and voting become due by a probe or by the time, so they need not wait for a
-   * new observation of the store and the server. Their requests fail if the store has changed. They
-   * run between two cycles, never beside one: a cycle that has not seen the ballot could connect
-   * the server again after its vote.
+   * new observation of the store and the server. A vote runs between two cycles, never beside one:
+   * a cycle that has not seen the ballot could connect the server again.
    */
   private void takeBallotStep(Observation last) {
     Observation seen = observer.withLatestProbe(last);
@@ -217,12 +219,15 @@ public final class Agent {
       return;
     }
     Decision decision = parts.policy().decide(seen);
-    if (decision.opensBallotOrVotes()) {
+    if (decision.actions().contains(new Action.OpenBallot())) {
+      log(decision);
+      voting.openInBackground(seen, group);
+    } else if (decision.actions().stream().anyMatch(Action.Vote.class::isInstance)) {
       log(decision);
       actor.act(seen, decision);
       keeper.cycleEnded();
-      cycleSleep.await(world.monotonic());
     }
+    cycleSleep.await(world.monotonic());
   }
 
   private void cycleFailed(RuntimeException error) {

@@ -17,13 +17,13 @@ import java.util.Optional;
 final class LeaderLeaseQuery {
   private static final Duration LIMIT = Duration.ofMillis(100);
 
-  /** How long after the start of a ballot or a promotion the store is not asked. */
+  /** How long after the start of a ballot the store is not asked. */
   private static final Duration PAUSE = Duration.ofMillis(300);
 
   private final AgentParts parts;
   private final BoundedQuery<Optional<RemainingLease>> query;
   private volatile LeaseId queriedLease = LeaseId.NONE;
-  private Optional<Moment> changingSince = Optional.empty();
+  private Optional<Moment> ballotSince = Optional.empty();
 
   LeaderLeaseQuery(AgentParts parts, TaskGroup group) {
     this.parts = parts;
@@ -49,25 +49,21 @@ final class LeaderLeaseQuery {
       return Optional.empty();
     }
     queriedLease = lease.get();
-    return answer(store)
-        .flatMap(answer -> answer)
+    return lastDuringBallot(store, lease.get())
+        .or(() -> query.latest(LIMIT).flatMap(answer -> answer))
         .filter(answer -> answer.lease().equals(lease.get()));
   }
 
-  /**
-   * A ballot and a promotion do not depend on the lease, and their cycles follow each other
-   * closely.
-   */
-  private Optional<Optional<RemainingLease>> answer(StoreView store) {
+  /** A ballot does not depend on the lease, and its cycles follow each other closely. */
+  private Optional<RemainingLease> lastDuringBallot(StoreView store, LeaseId lease) {
     Moment now = parts.world().monotonic();
-    boolean isChanging =
-        store.ballot().isPresent()
-            || (store.leader().isPresent()
-                && store.timelines().claim().timeline() > store.timeline());
-    changingSince = isChanging ? changingSince.or(() -> Optional.of(now)) : Optional.empty();
-    return changingSince.filter(since -> now.isBefore(since.plus(PAUSE))).isPresent()
-        ? query.last()
-        : query.latest(LIMIT);
+    Moment since = ballotSince.orElse(now);
+    ballotSince = store.ballot().map(_ -> since);
+    return ballotSince
+        .filter(_ -> now.isBefore(since.plus(PAUSE)))
+        .flatMap(_ -> query.last())
+        .flatMap(answer -> answer)
+        .filter(answer -> answer.lease().equals(lease));
   }
 
   private Optional<RemainingLease> ask() {

@@ -2,6 +2,8 @@ package dev.ordeal.agent.cycle;
 
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.Observation;
+import dev.ordeal.world.World;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +14,20 @@ import java.util.Optional;
  * time.
  */
 final class Shortcuts {
+  /** A leader's cycles are a second apart. */
+  private static final Duration OLDEST_FOR_START = Duration.ofMillis(1200);
+
+  /** Commits block if a standby disconnects for a vote that the store no longer takes. */
+  private static final Duration OLDEST_FOR_VOTE = Duration.ofMillis(50);
+
+  private static final Duration DRIFT = Duration.ofMillis(100);
+
+  private final World world;
   private Optional<Observation> unchanged = Optional.empty();
+
+  Shortcuts(World world) {
+    this.world = world;
+  }
 
   /** Forgets the last observation, as at the start of a cycle that may fail. */
   void forget() {
@@ -27,8 +42,9 @@ final class Shortcuts {
 
   /** The observation for a step of a ballot, if only the time or a probe has ended the sleep. */
   Optional<Observation> forBallot(List<WakeReason> reasons) {
-    return unchanged.filter(
-        _ -> reasons.stream().allMatch(WakeReason.ContactChanged.class::isInstance));
+    return unchanged
+        .filter(_ -> reasons.stream().allMatch(WakeReason.ContactChanged.class::isInstance))
+        .filter(seen -> seen.store().ballot().isEmpty() || isYounger(seen, OLDEST_FOR_VOTE));
   }
 
   /** Whether nothing has happened except that the server of this leader has ended. */
@@ -36,6 +52,17 @@ final class Shortcuts {
     return reasons.equals(List.of(new WakeReason.ServerEnded()))
         && unchanged
             .filter(seen -> seen.leads() && seen.server().isPrimary() && !seen.settings().paused())
+            .filter(seen -> isYounger(seen, OLDEST_FOR_START))
             .isPresent();
+  }
+
+  /**
+   * Only the wall clock shows that the machine was suspended. The guardian may then have killed the
+   * server because another node leads.
+   */
+  private boolean isYounger(Observation seen, Duration age) {
+    Duration passed = world.monotonic().since(seen.now());
+    Duration byWallClock = Duration.between(seen.wallClock(), world.wallClock());
+    return passed.compareTo(age) <= 0 && byWallClock.minus(passed).abs().compareTo(DRIFT) <= 0;
   }
 }

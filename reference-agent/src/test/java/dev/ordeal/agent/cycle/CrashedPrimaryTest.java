@@ -14,6 +14,8 @@ import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.SimulationLimits;
 import dev.ordeal.world.TaskGroup;
+import dev.ordeal.world.World;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,15 +48,21 @@ final class CrashedPrimaryTest {
 
   @Test
   void a_crashed_server_is_started_without_waiting_for_the_store() {
-    assertThat(timeToStart(ServerState.CRASHED)).isZero();
+    assertThat(timeToStart(ServerState.CRASHED, Duration.ZERO)).isZero();
   }
 
   @Test
   void after_a_clean_stop_the_store_is_read_first() {
-    assertThat(timeToStart(ServerState.STOPPED)).isEqualTo(READ);
+    assertThat(timeToStart(ServerState.STOPPED, Duration.ZERO)).isEqualTo(READ);
   }
 
-  private static Duration timeToStart(ServerState end) {
+  /** The guardian may have killed it, before the agent has noticed the jump of the clock. */
+  @Test
+  void after_a_suspension_the_store_is_read_first() {
+    assertThat(timeToStart(ServerState.CRASHED, Duration.ofSeconds(1))).isEqualTo(READ);
+  }
+
+  private static Duration timeToStart(ServerState end, Duration suspended) {
     return SimulatedWorld.compute(
         1,
         SimulationLimits.USUAL,
@@ -95,7 +103,17 @@ final class CrashedPrimaryTest {
                         default -> false;
                       });
           TaskGroup group = world.group("agent");
-          new Agent(Ports.parts(world, Configured.READER, dcs, postgres), group).start();
+          var ahead = new AtomicReference<>(Duration.ZERO);
+          World clocks =
+              (World)
+                  Proxy.newProxyInstance(
+                      World.class.getClassLoader(),
+                      new Class<?>[] {World.class},
+                      (_, method, arguments) ->
+                          method.getName().equals("wallClock")
+                              ? world.wallClock().plus(ahead.get())
+                              : method.invoke(world, arguments));
+          new Agent(Ports.parts(clocks, Configured.READER, dcs, postgres), group).start();
           for (int cycle = 0; cycle < 5; cycle++) {
             assertThat(cycles.take(SOME_TIME)).isPresent();
           }
@@ -103,6 +121,7 @@ final class CrashedPrimaryTest {
 
           Server down = Blank.down(PRIMARY);
           server.set(new Server(end, down.role(), down.data(), down.wal(), down.replication()));
+          ahead.set(suspended);
           Moment ended = world.monotonic();
           onEnd.forEach(Runnable::run);
           Duration waited = starts.take(SOME_TIME).orElseThrow().since(ended);

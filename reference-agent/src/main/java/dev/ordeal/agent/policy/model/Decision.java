@@ -22,11 +22,6 @@ public record Decision(String rule, String reason, List<Action> actions) {
     return actions.stream().anyMatch(Action.Promote.class::isInstance);
   }
 
-  public boolean opensBallotOrVotes() {
-    return actions.stream()
-        .anyMatch(action -> action instanceof Action.OpenBallot || action instanceof Action.Vote);
-  }
-
   /** Whether it tries to acquire the leader key, which may be refused. */
   public boolean takesKey() {
     return actions.contains(new Action.TakeLeaderKey())

@@ -113,9 +113,9 @@ public final class ConfigurationFiles implements ConfigurationWriter {
   private boolean writeMain(SortedMap<String, String> values) throws IOException {
     String include = folder.custom().orElse(String.valueOf(folder.base().getFileName()));
     written = refused.omitRejectedFrom(values);
-    return folder.write(
-        folder.main(),
-        ServerParameters.text(include, written, FileSystemSync.defaults(majorVersion())));
+    String defaults =
+        values.containsKey("primary_conninfo") ? FileSystemSync.ofStandby(majorVersion()) : "";
+    return folder.write(folder.main(), ServerParameters.text(include, written, defaults));
   }
 
   @Override

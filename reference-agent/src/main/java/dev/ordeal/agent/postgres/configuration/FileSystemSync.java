@@ -23,8 +23,10 @@ final class FileSystemSync {
 
   /**
    * Lines for the beginning of {@code postgresql.conf}, so that a configured value overrides them.
+   * Not for a primary: a long {@code syncfs} shows no progress, and its start would count as
+   * stalled.
    */
-  static String defaults(int majorVersion) {
+  static String ofStandby(int majorVersion) {
     return IS_SAFE && majorVersion >= 14 ? "recovery_init_sync_method = 'syncfs'\n" : "";
   }
 

@@ -22,7 +22,7 @@ final class FileSystemSyncTest {
 
   @Test
   void a_server_that_would_reject_the_option_does_not_get_it() {
-    assertThat(FileSystemSync.defaults(13)).isEmpty();
+    assertThat(FileSystemSync.ofStandby(13)).isEmpty();
     assertThat(FileSystemSync.forRewind(16)).isEmpty();
   }
 }

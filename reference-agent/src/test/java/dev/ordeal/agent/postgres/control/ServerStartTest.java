@@ -35,7 +35,6 @@ final class ServerStartTest {
   @BeforeEach
   void makeServer() throws IOException {
     Files.createDirectories(folder.resolve("data"));
-    Files.writeString(folder.resolve("data/PG_VERSION"), "17\n");
     Files.createDirectories(folder.resolve("bin"));
     Files.createSymbolicLink(folder.resolve("bin/postgres"), Path.of("/bin/false"));
     parts =
