@@ -21,7 +21,8 @@ record RunContext(
     RunInterruption interruption,
     LeaderHistory leaders,
     WriteAcknowledgements acknowledgements,
-    SensorReadiness sensorReadiness) {
+    SensorReadiness sensorReadiness,
+    RecoverySigns recoverySigns) {
   /**
    * @param environment need not have started yet
    * @param evidence where events are written
@@ -43,8 +44,9 @@ record RunContext(
     var leaders = new LeaderHistory();
     var acknowledgements = new WriteAcknowledgements();
     var sensorReadiness = new SensorReadiness();
+    var recoverySigns = new RecoverySigns();
     var all = new ArrayList<Consumer<Event>>(listeners);
-    all.addAll(List.of(acknowledgements, sensorReadiness, leaders));
+    all.addAll(List.of(acknowledgements, sensorReadiness, leaders, recoverySigns));
     return new RunContext(
         world,
         environment,
@@ -53,7 +55,8 @@ record RunContext(
         new RunInterruption(world),
         leaders,
         acknowledgements,
-        sensorReadiness);
+        sensorReadiness,
+        recoverySigns);
   }
 
   long nowNs() {

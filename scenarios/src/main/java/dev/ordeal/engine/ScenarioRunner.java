@@ -86,18 +86,13 @@ final class ScenarioRunner {
     sensors =
         new Sensors(
             run.world(),
-            new EventBroadcast(recorder, List.of(this::onSample)),
+            recorder,
             environment.probes(),
             environment.plan(),
             SamplingIntervals.USUAL);
+    run.recoverySigns().reportTo(workload::expectRecovery);
     steps = new StepRunner(run, Optional.of(sensors), scenario.skipsMissingTargets());
     steps.operations().onAcceptance(replication::accepted);
-  }
-
-  private void onSample(Event sample) {
-    if (sample instanceof Event.LeaderKeyChanged change && change.leader().isPresent()) {
-      workload.expectRecovery();
-    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.StoreKind;
@@ -9,6 +10,7 @@ import dev.ordeal.promises.Capability;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,8 +42,8 @@ public record TrialSet(
 
   /**
    * The time in which the lease is renewed and every health check is made at least once; a longer
-   * delay would add only waiting. Under etcd, agents renew in each cycle. Other stores have timers
-   * of their own, and the settings of a user's cluster may differ from its plan.
+   * delay would add only waiting. Under etcd, agents renew at least once in each cycle. Other
+   * stores have timers of their own, and the settings of a user's cluster may differ from its plan.
    */
   private static Duration longestCycle(EnvironmentPlan plan) {
     Duration timeToLive = plan.agent().timeToLive();
@@ -56,7 +58,20 @@ public record TrialSet(
             .orElse(0);
     // Whole cycles of the agent, so that all their parts are equally likely.
     Duration cycles = loop.multipliedBy(Math.max(1, Math.ceilDiv(checkMillis, loop.toMillis())));
-    return cycles.compareTo(timeToLive) < 0 ? cycles : timeToLive;
+    Duration renewal =
+        plan.agent().kind() == AgentPlan.Kind.REFERENCE ? renewalOfReference(plan.agent()) : loop;
+    Duration renewals =
+        renewal.multipliedBy(Math.ceilDiv(cycles.minusMillis(1).toNanos(), renewal.toNanos()));
+    return Collections.min(List.of(renewals, timeToLive));
+  }
+
+  /**
+   * The reference agent renews by a timer of its own, and every age of the lease must be equally
+   * likely.
+   */
+  private static Duration renewalOfReference(AgentPlan agent) {
+    return Collections.min(
+        List.of(agent.timeToLive().dividedBy(6), agent.loopWait(), Duration.ofSeconds(3)));
   }
 
   /** The scenario with the offset of its file, in containers or with the shipped delays. */

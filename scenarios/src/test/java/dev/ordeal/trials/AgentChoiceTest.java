@@ -110,13 +110,13 @@ class AgentChoiceTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "proxy: { check-interval: 200ms } | 1",
-        "proxy: { check-interval: 2500ms } | 3",
-        "proxy: { check-interval: 8s } | 5",
-        "store: { kind: zookeeper } | 5"
+        "proxy: { check-interval: 200ms } | 1666",
+        "proxy: { check-interval: 2500ms } | 3333",
+        "proxy: { check-interval: 8s } | 5000",
+        "store: { kind: zookeeper } | 5000"
       })
   void the_offset_of_a_trial_covers_the_cycles_of_proxy_and_store(
-      String setting, int seconds, @TempDir Path folder) throws IOException {
+      String setting, long millis, @TempDir Path folder) throws IOException {
     Path file = folder.resolve("offset.yaml");
     Files.writeString(
         file,
@@ -131,7 +131,7 @@ class AgentChoiceTest {
     Scenario read = ScenarioReader.read(file, problems).orElseThrow();
 
     assertThat(TrialSet.of(file, read, Optional.empty()).scenario().offset())
-        .isEqualTo(Duration.ofSeconds(seconds));
+        .isCloseTo(Duration.ofMillis(millis), Duration.ofMillis(1));
   }
 
   @Test
