@@ -36,7 +36,6 @@
       </exclusions>
     </dependency>
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-reports</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-model</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-simulation</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.ordeal.containers.engine.ContainerEngine;
-import dev.ordeal.environment.Rotation;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.RunFolder;
+import dev.ordeal.simulation.Rotation;
 import dev.ordeal.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

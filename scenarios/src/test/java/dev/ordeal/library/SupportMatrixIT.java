@@ -3,7 +3,7 @@ package dev.ordeal.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.cli.Called;
-import dev.ordeal.environment.Rotation;
+import dev.ordeal.simulation.Rotation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

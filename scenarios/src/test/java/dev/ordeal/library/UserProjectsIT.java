@@ -6,9 +6,9 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.ordeal.cli.Called;
 import dev.ordeal.cli.NeedsCompose;
-import dev.ordeal.environment.Rotation;
 import dev.ordeal.junit.AllureReports;
 import dev.ordeal.junit.ScenarioTests;
+import dev.ordeal.simulation.Rotation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

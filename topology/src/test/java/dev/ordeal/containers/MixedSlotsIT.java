@@ -2,11 +2,11 @@ package dev.ordeal.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.environment.Rotation;
 import dev.ordeal.environment.plan.Plans;
 import dev.ordeal.environment.running.Operation;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.simulation.Rotation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

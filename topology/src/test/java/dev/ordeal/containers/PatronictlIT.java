@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.containers.PatronictlSteps.Step;
 import dev.ordeal.containers.engine.MemberContainer;
-import dev.ordeal.environment.Rotation;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.Plans;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.simulation.Rotation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

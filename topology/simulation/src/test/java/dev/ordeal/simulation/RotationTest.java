@@ -1,4 +1,4 @@
-package dev.ordeal.environment;
+package dev.ordeal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.ordeal.environment;
+package dev.ordeal.simulation;
 
 import java.util.List;
 import java.util.stream.IntStream;
