@@ -28,6 +28,7 @@ final class ClientPool {
   private final boolean shrinks;
   private final AtomicInteger busyExtra = new AtomicInteger();
   private long lastSpreadNs = Long.MIN_VALUE / 2;
+  private volatile long hurryUntilNs = Long.MIN_VALUE;
 
   /** Creates and starts a client, which calls {@code idle} after each operation. */
   interface ClientFactory {
@@ -92,7 +93,7 @@ final class ClientPool {
     }
     if (busy >= extra.atOnce()) {
       long now = clock.nowNs();
-      if (now - lastSpreadNs < spreadIntervalNs) {
+      if (now - lastSpreadNs < (now < hurryUntilNs ? spreadIntervalNs / 2 : spreadIntervalNs)) {
         return Optional.empty();
       }
       lastSpreadNs = now;
@@ -103,6 +104,14 @@ final class ClientPool {
       return Optional.of(waiting);
     }
     return Optional.of(factory.create(this::returnExtra));
+  }
+
+  /**
+   * Lets extra clients step in twice as often for as long as an operation may take. This makes up
+   * for logins that were held back, which a proxy would pass to a new primary when it retries them.
+   */
+  void hurry() {
+    hurryUntilNs = clock.nowNs() + spreadIntervalNs * extra.spread();
   }
 
   private void returnExtra(Client client) {

@@ -94,10 +94,17 @@ final class LoginQueue {
     turn.map(taken -> taken.from().since(world.monotonic()))
         .filter(Duration::isPositive)
         .ifPresent(world::sleep);
+    Optional<Duration> delay = reserveStart();
+    if (delay.isEmpty()) {
+      turn.ifPresent(turns::put);
+      throw new SessionFailure(
+          ClientOutcome.DEFINITE, "timeout", "earlier logins are still unanswered", null);
+    }
+    delay.filter(Duration::isPositive).ifPresent(world::sleep);
     Moment start = world.monotonic();
     Duration pause = PAUSE_AFTER_FAILURE;
     try {
-      Session session = openUnlessTooMany(own, entry, limit);
+      Session session = own.open(entry, limit);
       pause = Duration.ZERO;
       opened();
       return session;
@@ -109,45 +116,37 @@ final class LoginQueue {
       }
       throw failure;
     } finally {
+      if (world.monotonic().since(start).compareTo(limit) < 0) {
+        endSilence();
+      }
       if (turn.isPresent()) {
         turns.put(new Turn(world.monotonic().plus(pause)));
       }
     }
   }
 
-  private Session openUnlessTooMany(Sessions own, Entry entry, Duration limit)
-      throws SessionFailure {
-    Duration delay = reserveStart();
-    if (delay.isPositive()) {
-      world.sleep(delay);
-    }
-    Moment timeout = world.monotonic().plus(limit);
-    try {
-      return own.open(entry, limit);
-    } finally {
-      if (world.monotonic().isBefore(timeout)) {
-        endSilence();
-      }
-    }
-  }
-
-  /** Returns the time until a login may begin, and fails if another one is waiting for that. */
-  private synchronized Duration reserveStart() throws SessionFailure {
+  /** Returns the time until a login may begin; empty if another one is waiting for that. */
+  private synchronized Optional<Duration> reserveStart() {
     Moment now = world.monotonic();
     silentSince = silentSince.or(() -> Optional.of(now));
-    boolean isLong = now.since(silentSince.get()).compareTo(SHORT_SILENCE) >= 0;
+    boolean isLong = isSilenceLong(now);
     if (isLong && latestStart.isAfter(now)) {
-      throw new SessionFailure(
-          ClientOutcome.DEFINITE, "timeout", "earlier logins are still unanswered", null);
+      return Optional.empty();
     }
     Moment paced = latestStart.plus(TURN_LIMIT);
     latestStart = isLong && paced.isAfter(now) ? paced : now;
-    return latestStart.since(now);
+    return Optional.of(latestStart.since(now));
   }
 
-  /** Restores the full rate of logins for {@link #SHORT_SILENCE}. */
-  synchronized void endSilence() {
+  private boolean isSilenceLong(Moment now) {
+    return silentSince.filter(since -> now.since(since).compareTo(SHORT_SILENCE) >= 0).isPresent();
+  }
+
+  /** Restores the full rate of logins for {@link #SHORT_SILENCE}; returns whether it was lower. */
+  synchronized boolean endSilence() {
+    boolean wasLong = isSilenceLong(world.monotonic());
     silentSince = Optional.empty();
+    return wasLong;
   }
 
   /**

@@ -71,7 +71,7 @@ public final class Workload {
   private final List<OpenLoop> loops = new ArrayList<>();
   private final List<Task> loopTasks = new ArrayList<>();
   private final List<LongSessionClient> longSessions = new ArrayList<>();
-  private final List<LoginQueue> loginQueues = new CopyOnWriteArrayList<>();
+  private final List<Runnable> beforeRecovery = new CopyOnWriteArrayList<>();
   private final ClientRoster writers;
   private final Optional<IdleClients> idle;
   private final Optional<SlotConsumer> consumer;
@@ -160,7 +160,7 @@ public final class Workload {
    * not lengthen it. May be called from any thread.
    */
   public void expectRecovery() {
-    loginQueues.forEach(LoginQueue::endSilence);
+    beforeRecovery.forEach(Runnable::run);
   }
 
   /** Every writer appends its next number. */
@@ -230,45 +230,52 @@ public final class Workload {
     boolean allAtOnce = plan.reconnect() == WorkloadPlan.Reconnect.ALL_AT_ONCE;
     var logins =
         new LoginQueue(world, sessions, allAtOnce ? () -> reconnect(entry, all) : () -> {});
-    loginQueues.add(logins);
     boolean scarce = sessions.areScarce();
     Moment endOfFirstLogins = world.monotonic().plus(FIRST_LOGINS_LIMIT);
-    return new ClientPool(
-        recorder,
-        regulars,
-        extra,
-        plan.statementLimit(),
-        scarce,
-        onIdle -> {
-          int index = created.getAndIncrement();
-          Mailbox<Client.Command> inbox = world.mailbox();
-          var names =
-              new Client.Names(
-                  roster.identitiesOf(index), () -> "s" + sessionNumbers.incrementAndGet());
-          var client =
-              new Client(
-                  logins.ofClient(index),
-                  entry,
-                  plan.statementLimit(),
-                  log,
-                  names,
-                  staggered(operationsPerSession, index, regulars),
-                  inbox,
-                  onIdle);
-          all.add(client);
-          boolean isRegular = index < regulars;
-          if (sessions.areLoginsExpensive()
-              && isRegular
-              && world.monotonic().isBefore(endOfFirstLogins)) {
-            client.connect();
-          }
-          Optional<Duration> idleLimit =
-              Optional.of(EXTRA_IDLE_LIMIT).filter(_ -> scarce && !isRegular);
-          // A virtual thread is woken through several others, which more than doubles the CPU time.
-          group.spawnDedicated(
-              entry.path() + " client " + (index + 1), () -> client.run(idleLimit));
-          return client;
-        });
+    var pool =
+        new ClientPool(
+            recorder,
+            regulars,
+            extra,
+            plan.statementLimit(),
+            scarce,
+            onIdle -> {
+              int index = created.getAndIncrement();
+              Mailbox<Client.Command> inbox = world.mailbox();
+              var names =
+                  new Client.Names(
+                      roster.identitiesOf(index), () -> "s" + sessionNumbers.incrementAndGet());
+              var client =
+                  new Client(
+                      logins.ofClient(index),
+                      entry,
+                      plan.statementLimit(),
+                      log,
+                      names,
+                      staggered(operationsPerSession, index, regulars),
+                      inbox,
+                      onIdle);
+              all.add(client);
+              boolean isRegular = index < regulars;
+              if (sessions.areLoginsExpensive()
+                  && isRegular
+                  && world.monotonic().isBefore(endOfFirstLogins)) {
+                client.connect();
+              }
+              Optional<Duration> idleLimit =
+                  Optional.of(EXTRA_IDLE_LIMIT).filter(_ -> scarce && !isRegular);
+              // A virtual thread is woken through several others, which more than doubles the CPU
+              // time.
+              group.spawnDedicated(
+                  entry.path() + " client " + (index + 1), () -> client.run(idleLimit));
+              return client;
+            });
+    beforeRecovery.add(() -> {
+      if (logins.endSilence()) {
+        pool.hurry();
+      }
+    });
+    return pool;
   }
 
   private void reconnect(Entry entry, List<Client> clients) {

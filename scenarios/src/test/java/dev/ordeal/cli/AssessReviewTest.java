@@ -156,9 +156,9 @@ class AssessReviewTest {
     assertThat(called.error()).contains("quot").doesNotContain("made-up");
   }
 
-  /** With these common settings, the attempts of 12 s are still connecting. */
+  /** With these common settings, HAProxy kept 70 sessions in containers. */
   @ParameterizedTest
-  @CsvSource({"40, 1", "100, 0"})
+  @CsvSource({"60, 1", "100, 0"})
   void a_maxconn_that_the_clients_of_a_run_use_up_is_a_miss(int limit, int exitCode)
       throws IOException {
     List<String> files =

@@ -108,6 +108,7 @@ class LoginQueueTest {
                 () -> {
                   while (true) {
                     tryLogin(logins);
+                    world.sleep(Duration.ofMillis(10));
                   }
                 });
             world.sleep(Duration.ofMillis(100));

@@ -3,6 +3,8 @@ package dev.ordeal.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event.ClientOperation;
 import dev.ordeal.evidence.Event.SessionClosed;
@@ -76,6 +78,30 @@ class WorkloadTest {
         Optional.empty(),
         List.of(),
         Optional.empty());
+  }
+
+  @Test
+  void clients_catch_up_on_their_logins_when_a_long_silence_may_end() {
+    simulate(load -> {
+      var logins = new AtomicInteger();
+      Sessions silent =
+          (_, limit) -> {
+            logins.incrementAndGet();
+            load.world().sleep(limit);
+            throw new SessionFailure(ClientOutcome.DEFINITE, "timeout", "no answer", null);
+          };
+      var workload = new Workload(load.world(), load.recorder(), silent, plan(200, 0, 0, 0));
+      workload.start(List.of());
+      load.advance(5000);
+      logins.set(0);
+      load.advance(2000);
+      assertThat(logins.getAndSet(0)).isEqualTo(8);
+
+      workload.expectRecovery();
+      load.advance(1000);
+      assertThat(logins.get()).isGreaterThan(20);
+      workload.stop();
+    });
   }
 
   @Test

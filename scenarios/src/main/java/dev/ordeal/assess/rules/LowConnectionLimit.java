@@ -51,10 +51,15 @@ final class LowConnectionLimit implements AdviceRule {
                         Setting.CONNECTION_LIMIT))
                 .predicting(
                     Harm.NO_WRITES,
-                    limit <= ATTEMPTS_PER_SECOND * secondsOfConnecting(situation)
+                    limit <= attemptsIn(secondsOfConnecting(situation))
                         ? SILENT_PRIMARY
                         : List.of())
                 .explaining(finding -> wasFull(finding, limit, situation)));
+  }
+
+  /** In the first 3 s every client tries, which adds about seven attempts a second. */
+  private static double attemptsIn(double seconds) {
+    return ATTEMPTS_PER_SECOND * seconds + 7 * Math.min(seconds, 3);
   }
 
   /** The time whose attempts are still connecting when the primary is marked down and they leak. */
