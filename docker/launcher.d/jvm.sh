@@ -40,9 +40,10 @@ young_generation() {
 choose_options() {
   local pages=/sys/kernel/mm/transparent_hugepage/enabled
   # With real servers Ordeal is mostly idle, and the optimizing compiler would only take CPU time from the nodes.
+  # Most methods run too rarely to repay even the quick compiler, which would be busiest during an outage.
   # Use more carrier threads than CPUs, so that a burst of logins does not delay the sensors.
-  local sensing=(-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=96m -XX:ReservedCodeCacheSize=128m
-    -Djdk.virtualThreadScheduler.parallelism=8)
+  local sensing=(-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4 -XX:MetaspaceSize=96m
+    -XX:ReservedCodeCacheSize=128m -Djdk.virtualThreadScheduler.parallelism=8)
   case $1:$2 in
     containers:*) options=("${sensing[@]}" $(young_generation 512)) ;;
     # A collection copies all new sessions. In a large generation, that stops the sensors for over a second.

@@ -11,13 +11,26 @@ import java.util.function.Supplier;
  * A wait for an environment to reach some state.
  *
  * @param check runs between two polls; an exception from it ends the wait
+ * @param interval the pause between two polls
  */
-public record Wait(World world, Moment deadline, Runnable check) {
+public record Wait(World world, Moment deadline, Runnable check, Duration interval) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(30);
+
+  /** For a state that takes many seconds to reach, by members that need the CPU time. */
+  private static final Duration SLOW_INTERVAL = Duration.ofMillis(150);
+
+  public Wait(World world, Moment deadline, Runnable check) {
+    this(world, deadline, check, POLL_INTERVAL);
+  }
 
   /** A wait that only its deadline ends. */
   public Wait(World world, Moment deadline) {
     this(world, deadline, () -> {});
+  }
+
+  /** The same wait with fewer polls. */
+  public Wait slowly() {
+    return new Wait(world, deadline, check, SLOW_INTERVAL);
   }
 
   /**
@@ -53,6 +66,6 @@ public record Wait(World world, Moment deadline, Runnable check) {
     if (world.monotonic().isAfter(deadline)) {
       throw new EnvironmentFailed(failure);
     }
-    world.sleep(POLL_INTERVAL);
+    world.sleep(interval);
   }
 }

@@ -182,7 +182,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     Waiting.during("the members to start", () -> startMembers(wait, false));
     virtualAddress().open();
     clients = EnvironmentClients.of(this);
-    awaitSteady(wait);
+    awaitSteady(wait.slowly());
   }
 
   private void startLinks() {
@@ -221,7 +221,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
       explaining(() -> {
         startMembers(wait, true);
         virtualAddress().open();
-        awaitSteady(wait);
+        awaitSteady(wait.slowly());
       });
     } finally {
       creating.unlock();

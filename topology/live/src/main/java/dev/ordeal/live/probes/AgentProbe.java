@@ -6,6 +6,7 @@ import dev.ordeal.evidence.Reach;
 import dev.ordeal.live.network.HttpService;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -89,34 +90,37 @@ final class AgentProbe {
     if (latest == null || latest.equals(earlier)) {
       Duration longer = limit.compareTo(patience) > 0 ? limit : patience;
       latest = new FutureTask<>(() -> new Answer(ask(longer), System.nanoTime()));
-      Thread.ofVirtual().name("probe of " + api.endpoint()).start(latest);
+      ProbeThreads.start(latest);
     }
     return latest;
   }
 
   private AgentView ask(Duration limit) {
-    long deadline = System.nanoTime() + limit.toNanos();
-    FutureTask<HttpService.Response> primary = request("/primary", limit);
-    FutureTask<HttpService.Response> replica = request("/replica", limit);
+    var ended = new CountDownLatch(2);
+    FutureTask<HttpService.Response> primary = request("/primary", limit, ended);
+    FutureTask<HttpService.Response> replica = request("/replica", limit, ended);
     try {
-      HttpService.Response first = primary.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-      HttpService.Response second = replica.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      if (!ended.await(limit.toNanos(), TimeUnit.NANOSECONDS)) {
+        return unanswered(Reach.SILENT);
+      }
+      HttpService.Response first = primary.get();
+      HttpService.Response second = replica.get();
       return answered(second.body(), first.status(), second.status());
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (ExecutionException e) {
       return unanswered(ReachRules.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return unanswered(Reach.FAILED);
-    } finally {
-      // Interrupting a virtual thread ends its socket call at once.
-      primary.cancel(true);
-      replica.cancel(true);
     }
   }
 
-  private FutureTask<HttpService.Response> request(String path, Duration limit) {
+  private FutureTask<HttpService.Response> request(
+      String path, Duration limit, CountDownLatch ended) {
     FutureTask<HttpService.Response> task = new FutureTask<>(() -> api.get(path, limit));
-    Thread.ofVirtual().name("GET " + api.endpoint() + path).start(task);
+    ProbeThreads.start(() -> {
+      task.run();
+      ended.countDown();
+    });
     return task;
   }
 

@@ -8,8 +8,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class KeptConnection implements AutoCloseable {
   /** A login that hangs is tried again after this time; the server's own limit is a minute. */
   private static final Duration LOGIN = Duration.ofSeconds(5);
-
-  private static final Executor PLATFORM_THREADS =
-      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("probe-", 1).factory());
 
   private final Endpoint endpoint;
   private final Login login;
@@ -90,7 +85,7 @@ final class KeptConnection implements AutoCloseable {
     FutureTask<T> task = new FutureTask<>(() -> query.run(connected()));
     pending = task;
     if (isDedicated) {
-      PLATFORM_THREADS.execute(task);
+      ProbeThreads.start(task);
     } else {
       Thread.ofVirtual().name("probe " + endpoint).start(task);
     }
