@@ -22,7 +22,8 @@ record RunContext(
     LeaderHistory leaders,
     WriteAcknowledgements acknowledgements,
     SensorReadiness sensorReadiness,
-    RecoverySigns recoverySigns) {
+    RecoverySigns recoverySigns,
+    StandbyLag standbyLag) {
   /**
    * @param environment need not have started yet
    * @param evidence where events are written
@@ -45,8 +46,9 @@ record RunContext(
     var acknowledgements = new WriteAcknowledgements();
     var sensorReadiness = new SensorReadiness();
     var recoverySigns = new RecoverySigns();
+    var standbyLag = new StandbyLag();
     var all = new ArrayList<Consumer<Event>>(listeners);
-    all.addAll(List.of(acknowledgements, sensorReadiness, leaders, recoverySigns));
+    all.addAll(List.of(acknowledgements, sensorReadiness, leaders, recoverySigns, standbyLag));
     return new RunContext(
         world,
         environment,
@@ -56,7 +58,8 @@ record RunContext(
         leaders,
         acknowledgements,
         sensorReadiness,
-        recoverySigns);
+        recoverySigns,
+        standbyLag);
   }
 
   long nowNs() {

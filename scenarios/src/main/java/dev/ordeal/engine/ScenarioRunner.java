@@ -26,6 +26,7 @@ import dev.ordeal.world.Moment;
 import dev.ordeal.world.SimulatedWorld;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -52,6 +53,9 @@ final class ScenarioRunner {
 
   /** `service-restored` needs a second of operations after the last failure. */
   private static final Duration SERVICE_AFTER_SETTLING = Duration.ofSeconds(2);
+
+  /** How long a standby may take to catch up after settling; a delayed one never does. */
+  private static final Duration LATE_STANDBY = Duration.ofSeconds(15);
 
   private final RunContext run;
   private final Recorder recorder;
@@ -204,10 +208,17 @@ final class ScenarioRunner {
     if (hasSettled) {
       awaitIdleClients("to be served again", healedNs, scenario.settle());
       awaitService();
-      if (!scenario.workload().background().isEmpty()
-          && scenario.promises().stream().anyMatch(EveryNodeStreamsAgain.class::isInstance)) {
-        new ReplayBacklog(run).awaitNone(scenario.settle());
+      if (scenario.promises().stream().anyMatch(EveryNodeStreamsAgain.class::isInstance)) {
+        awaitReplay();
       }
+    }
+  }
+
+  private void awaitReplay() {
+    if (!scenario.workload().background().isEmpty()) {
+      new ReplayBacklog(run).awaitNone(scenario.settle());
+    } else if (run.standbyLag().isAnyBehind()) {
+      new ReplayBacklog(run).awaitNone(Collections.min(List.of(scenario.settle(), LATE_STANDBY)));
     }
   }
 
