@@ -109,8 +109,13 @@ public final class OutageAtHealing {
    */
   private static boolean wasReplaced(Run run, Outage outage, long healNs, List<FaultSpan> healed) {
     Optional<String> next = run.leaders().at(healNs);
-    return run.leaders()
-        .lastUpTo(outage.fromNs())
+    // Writes may pause again just after a takeover, while a proxy still tries the old leader too.
+    Optional<Span> replaced =
+        run.leaders()
+            .lastUpTo(outage.fromNs())
+            .filter(span -> !next.equals(Optional.of(span.node())))
+            .or(() -> run.leaders().lastUpTo(healNs - TAKEOVER_NS));
+    return replaced
         .map(Span::node)
         .filter(old -> next.isPresent() && next.equals(outage.backAt()) && !old.equals(next.get()))
         .filter(old -> healed.stream().allMatch(fault -> fault.concernsOnly(old)))

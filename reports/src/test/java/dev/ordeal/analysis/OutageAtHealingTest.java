@@ -38,6 +38,13 @@ class OutageAtHealingTest {
   }
 
   @Test
+  void so_is_a_pause_just_after_the_first_write_to_its_successor() {
+    run.appends("node2", 9_500, 9_600, 100, 90);
+    assertThat(explanation(14_000, false)).isEmpty();
+    assertThat(explanation(14_000, true)).isPresent();
+  }
+
+  @Test
   void an_old_primary_that_streamed_may_have_ended_it() {
     assertThat(explanation(14_000, true)).isPresent();
   }
