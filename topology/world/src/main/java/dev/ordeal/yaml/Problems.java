@@ -1,6 +1,7 @@
 package dev.ordeal.yaml;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -51,7 +52,7 @@ public final class Problems {
 
   /** Those of {@link #notes} that came from {@link #noteOnCopy}. */
   public Set<String> notesOnCopy() {
-    return Set.copyOf(notesOnCopy);
+    return Collections.unmodifiableSet(new LinkedHashSet<>(notesOnCopy));
   }
 
   /** All distinct notes, in their order. */
