@@ -6,13 +6,13 @@ environment: three-nodes-fast-failover
 workload: { writes: 200/s }
 offset: none
 steps:
-  - after: 0s..500ms
+  - after: 2s..3s
     power-off: leader
   - expect: { leader: another-node }
     within: 45s
   - expect: { writes: flowing }
     within: 10s
-  - after: 300ms
+  - after: 1s
     start: the-powered-off
 promises:
   writes-out: { at-most: 28s }
