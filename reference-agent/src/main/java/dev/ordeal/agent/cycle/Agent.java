@@ -136,11 +136,19 @@ public final class Agent {
 
   /** Starts the agent; returns at once. */
   public void start() {
-    parts.postgres().whenServerEnds(() -> wakes.put(new WakeReason.ServerEnded()));
+    var afterCrash = new BallotAfterCrash(parts, channel, group);
+    afterCrash.start();
+    parts
+        .postgres()
+        .whenServerEnds(() -> {
+          afterCrash.serverEnded();
+          wakes.put(new WakeReason.ServerEnded());
+        });
     parts
         .dcs()
         .watch(key -> {
           observer.storeChanged(key);
+          afterCrash.storeChanged(key);
           wakes.put(new WakeReason.StoreChanged(key));
         });
     keeper.start(group);

@@ -49,6 +49,14 @@ final class Observer {
 
   private static final Duration LEAST_STORE_LIMIT = Duration.ofMillis(300);
 
+  /**
+   * A member of the store may have failed together with the primary, and each is given its share of
+   * the limit. A store that is merely slow has the usual limit again after {@link #JUST_LOST}.
+   */
+  private static final Duration STORE_LIMIT_IN_BALLOT = Duration.ofMillis(1200);
+
+  private static final Duration JUST_LOST = Duration.ofSeconds(4);
+
   /** Time that reachable members need to agree to failsafe mode. */
   private static final Duration AGREEMENT = Duration.ofMillis(300);
 
@@ -352,6 +360,8 @@ final class Observer {
       Moment latest = keeper.view().demoteBy();
       Duration left = (settings.failsafeMode() ? latest.minus(AGREEMENT) : latest).since(now);
       limit = min(left, limit);
+    } else if (hasJustLostLeader(now)) {
+      limit = min(limit, STORE_LIMIT_IN_BALLOT);
     }
     parts.dcs().useTiming(max(limit, LEAST_STORE_LIMIT), keeper.timing().renewalLimit());
     try {
@@ -365,6 +375,14 @@ final class Observer {
       }
       agentState.storeFailed(now);
     }
+  }
+
+  private boolean hasJustLostLeader(Moment now) {
+    return leaderContact
+        .apply(agentState.store())
+        .silentSince()
+        .filter(since -> now.isBefore(since.plus(JUST_LOST)))
+        .isPresent();
   }
 
   /**
