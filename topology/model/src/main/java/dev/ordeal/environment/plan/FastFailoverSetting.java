@@ -1,6 +1,9 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.SynchronousCommit;
+import dev.ordeal.world.DurationText;
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
 import java.util.Locale;
@@ -32,9 +35,34 @@ public final class FastFailoverSetting {
         .filter(ON::contains)
         .map(_ ->
             text(configuration, TIMEOUT)
-                .flatMap(text -> Quantity.duration(text.matches("[0-9.]+") ? text + "s" : text))
+                .flatMap(FastFailoverSetting::duration)
                 .orElse(DEFAULT_TIMEOUT))
         .map(timeout -> timeout.compareTo(LEAST_TIMEOUT) < 0 ? LEAST_TIMEOUT : timeout);
+  }
+
+  private static Optional<Duration> duration(String text) {
+    return Quantity.duration(text.matches("[0-9.]+") ? text + "s" : text);
+  }
+
+  /** Reports a timeout that the agent would not take as it is probably meant. */
+  static void checkTimeout(Map<String, String> configuration, Position place, Problems problems) {
+    Optional<String> text = text(configuration, TIMEOUT);
+    if (text.isEmpty() || timeout(configuration).isEmpty()) {
+      return;
+    }
+    Optional<Duration> written = duration(text.get());
+    if (written.isEmpty()) {
+      problems.add(
+          place, "`" + TIMEOUT + "` is not a time: " + text.get(), "write it like `200ms`");
+    } else if (written.get().compareTo(LEAST_TIMEOUT) < 0) {
+      problems.note(
+          "`"
+              + TIMEOUT
+              + "` is below its minimum, so the agent uses "
+              + DurationText.of(LEAST_TIMEOUT));
+    } else if (text.get().matches("[0-9]{2,}")) {
+      problems.note("`" + TIMEOUT + "` has no unit, so it means " + text.get() + " seconds");
+    }
   }
 
   /** Why the lease would decide although {@code plan} starts with the setting on. */

@@ -96,7 +96,7 @@ class ProductionKeysTest {
           agent: { kind: patroni }            | the reference agent on every node
           store: { kind: consul }             | etcd
           replication: { mode: asynchronous } | synchronous or quorum replication
-          agent: { configuration: { fast_failover: true, fast_failover_timeout: 30 } } | a `fast_failover_timeout` below `ttl`
+          agent: { configuration: { fast_failover: true, fast_failover_timeout: 30s } } | a `fast_failover_timeout` below `ttl`
           agent: { tags: { node2: { nofailover: true }, node3: { failover_priority: 0 } } } | a standby that may be promoted
           agent: { tags: { node2: { nofailover: yes }, node3: { nofailover: 1 } } } | a standby that may be promoted
           agent: { tags: { node1: { nosync: on }, node2: { nosync: true }, node3: { sync_priority: -1 } } } | a standby that may be synchronous
@@ -109,5 +109,21 @@ class ProductionKeysTest {
     assertThat(problems.notes())
         .filteredOn(note -> note.contains("fast_failover"))
         .containsExactly("`fast_failover` has no effect: it needs " + need);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "50ms | `fast_failover_timeout` is below its minimum, so the agent uses 100 ms",
+        "200 | `fast_failover_timeout` has no unit, so it means 200 seconds"
+      })
+  void a_timeout_that_is_probably_meant_otherwise_is_noted(String timeout, String note) {
+    plan(
+        "replication: { mode: quorum }",
+        "agent: { configuration: { fast_failover: true, fast_failover_timeout: %s } }"
+            .formatted(timeout));
+
+    assertThat(problems.notes()).contains(note);
   }
 }
