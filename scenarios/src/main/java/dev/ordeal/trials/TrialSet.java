@@ -3,7 +3,6 @@ package dev.ordeal.trials;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
-import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.promises.Capability;
@@ -42,12 +41,12 @@ public record TrialSet(
 
   /**
    * The time in which the lease is renewed and every health check is made at least once; a longer
-   * delay would add only waiting. Under etcd, agents renew at least once in each cycle. Other
-   * stores have timers of their own, and the settings of a user's cluster may differ from its plan.
+   * delay would add only waiting. Agents renew at least once in each cycle. Some stores have timers
+   * of their own, and the settings of a user's cluster may differ from its plan.
    */
   private static Duration longestCycle(EnvironmentPlan plan) {
     Duration timeToLive = plan.agent().timeToLive();
-    if (!plan.offers(Capability.MANAGED_SETTINGS) || plan.store().kind() != StoreKind.ETCD) {
+    if (!plan.offers(Capability.MANAGED_SETTINGS) || plan.store().kind().hasOwnTimers()) {
       return timeToLive;
     }
     Duration loop = plan.agent().loopWait();

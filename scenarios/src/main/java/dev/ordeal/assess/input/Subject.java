@@ -4,7 +4,6 @@ import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.UserFile.Kind;
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.environment.configuration.PatroniFile;
-import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.Drafts;
 import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -137,15 +136,14 @@ public record Subject(
   public String name() {
     return ownName()
         .orElseGet(() -> {
-          Path file =
-              plan.kind() instanceof ComposePlan compose ? compose.file() : files.getFirst().path();
+          Path file = plan.kind().mainProjectFile().orElseGet(() -> files.getFirst().path());
           return String.valueOf(file.toAbsolutePath().normalize().resolveSibling("").getFileName());
         });
   }
 
   /** Patroni's {@code scope}, or else the name of an environment that the user has written. */
   public Optional<String> ownName() {
-    boolean isAdopted = plan.kind() instanceof ComposePlan && environment.endsWith(FILE);
+    boolean isAdopted = plan.kind().mainProjectFile().isPresent() && environment.endsWith(FILE);
     return files.stream()
         .filter(file -> file.kind() == Kind.PATRONI)
         .map(file -> file.json("scope").asString(""))

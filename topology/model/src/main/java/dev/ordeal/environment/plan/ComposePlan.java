@@ -153,6 +153,11 @@ public record ComposePlan(
   }
 
   @Override
+  public Optional<Path> mainProjectFile() {
+    return Optional.of(file());
+  }
+
+  @Override
   public Optional<ProjectFiles> projectFiles() {
     return Optional.of(new ProjectFiles(file(), ComposeFiles.of(project(), model())));
   }

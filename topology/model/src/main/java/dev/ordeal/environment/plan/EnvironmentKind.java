@@ -97,6 +97,11 @@ public sealed interface EnvironmentKind permits EnvironmentKind.Built, ComposePl
     return Optional.empty();
   }
 
+  /** The first of the {@link #projectFiles}, without reading them. */
+  default Optional<Path> mainProjectFile() {
+    return Optional.empty();
+  }
+
   /** Empty if faults need no permission. */
   default Optional<AllowedFaults> allowedFaults() {
     return Optional.empty();

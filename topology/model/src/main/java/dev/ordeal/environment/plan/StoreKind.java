@@ -44,6 +44,11 @@ public enum StoreKind {
     return title;
   }
 
+  /** Whether it has timers for leases besides the agents' renewals. */
+  public boolean hasOwnTimers() {
+    return this != ETCD;
+  }
+
   /** The port to which agents connect. */
   public int clientPort() {
     return clientPort;
