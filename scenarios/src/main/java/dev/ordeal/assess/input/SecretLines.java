@@ -11,10 +11,16 @@ import java.util.stream.Stream;
 
 /** Tells which lines of a user's file a patch may quote. What is not recognized may be a secret. */
 final class SecretLines {
-  /** A word or a short number, which a password seldom is. */
-  private static final Pattern PROSE =
+  /** Any other word of a comment may be a password. */
+  private static final String KNOWN_WORDS =
+      "ms|s|sec|secs|seconds?|milliseconds?|min|minutes?|hours?|bytes?|[kmg]i?b|defaults?|minimum"
+          + "|maximum|max|optional|required|recommended|value|timeout|interval|on|off|true|false"
+          + "|ttl|loop_wait|retry_timeout|a|the|is|was|in|of|to|by|for|per|and|or|not|must|be";
+
+  /** A known word, a short number with or without a unit, or a sign. */
+  private static final Pattern HARMLESS_WORD =
       Pattern.compile(
-          "\\p{Punct}*(\\p{L}+(['/-]\\p{L}+)*|\\d{1,4}(\\.\\d+)?\\p{L}{0,3})?\\p{Punct}*");
+          "(?i)[^\\p{L}\\p{N}]{0,2}(\\d{1,3})?(" + KNOWN_WORDS + ")?[^\\p{L}\\p{N}]{0,2}");
 
   private static final Pattern YAML_COMMENT = Pattern.compile("(?<!\\S)#");
 
@@ -30,7 +36,7 @@ final class SecretLines {
   /** From the least to the most guarded. */
   enum Content {
     HARMLESS,
-    /** Harmless but for a comment in plain words. It is quoted only if it has to change. */
+    /** Harmless but for a comment of known words. It is quoted only if it has to change. */
     COMMENTED,
     SECRET
   }
@@ -93,12 +99,12 @@ final class SecretLines {
     }
     return parts.length == 1
         ? Content.HARMLESS
-        : isProse(parts[1]) ? Content.COMMENTED : Content.SECRET;
+        : isKnown(parts[1]) ? Content.COMMENTED : Content.SECRET;
   }
 
-  private boolean isProse(String comment) {
+  private boolean isKnown(String comment) {
     return !Secretless.suggestsSecret(comment)
         && passwords.stream().noneMatch(comment::contains)
-        && Stream.of(comment.split("\\s+", -1)).allMatch(PROSE.asMatchPredicate());
+        && Stream.of(comment.split("\\s+", -1)).allMatch(HARMLESS_WORD.asMatchPredicate());
   }
 }

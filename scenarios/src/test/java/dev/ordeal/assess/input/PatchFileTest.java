@@ -24,9 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PatchFileTest {
   private static final String GIT = "git apply -p0 --unidiff-zero ../advice.patch";
   private static final String PLAIN = "patch -p0 <../advice.patch";
-  private static final String DYNAMIC = "ttl: 30 # Größe\nloop_wait: 10\nretry_timeout: 5\n";
+  private static final String DYNAMIC = "ttl: 30 # ± 5 seconds\nloop_wait: 10\nretry_timeout: 5\n";
   private static final String ADVISED =
-      "ttl: 20 # Größe\nloop_wait: 10\nretry_timeout: 5\nfailsafe_mode: true\n";
+      "ttl: 20 # ± 5 seconds\nloop_wait: 10\nretry_timeout: 5\nfailsafe_mode: true\n";
   private static final List<Setting> ADVICE =
       List.of(Setting.dynamic("ttl", 20), Setting.dynamic("failsafe_mode", true));
 
@@ -160,6 +160,8 @@ class PatchFileTest {
       strings = {
         "{ ttl: 30, vault: made-up }\n",
         "ttl: 30 # made-up-1\n",
+        "ttl: 30 # correcthorse\n",
+        "ttl: 30 # seconds, admin opensesame\n",
         "ttl: 30 # the password is hunter\n",
         "ttl: 30 # hunter\npassword: hunter\n"
       })
