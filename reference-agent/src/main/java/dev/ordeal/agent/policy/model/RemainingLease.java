@@ -20,6 +20,9 @@ public record RemainingLease(LeaseId lease, Moment asked, Moment until, Moment a
   /** The store answers in whole seconds, rounded down. */
   private static final Duration PRECISION = Duration.ofSeconds(1);
 
+  /** The least {@code ttl}: a renewal leaves at least this much, whatever the setting is now. */
+  private static final Duration SHORTEST_LEASE = Duration.ofSeconds(2);
+
   /** Allowance for cycles delayed by busy CPUs. */
   private static final Duration SOONER = Duration.ofMillis(200);
 
@@ -54,7 +57,9 @@ public record RemainingLease(LeaseId lease, Moment asked, Moment until, Moment a
 
   /** Answers from before the missed renewal do not limit the latest end. */
   private RemainingLease after(RemainingLease before, Timing timing) {
-    boolean renewed = !until.isBefore(before.atMost);
+    // The store answers 0 for an expired lease until it revokes it, up to half a second later.
+    boolean isTooShort = atMost.isBefore(before.asked.plus(SHORTEST_LEASE));
+    boolean renewed = !until.isBefore(before.atMost) && !isTooShort;
     boolean narrows = !renewed && before.isOverdue(timing);
     return new RemainingLease(
         lease, asked, max(until, before.until), narrows ? min(atMost, before.atMost) : atMost);

@@ -146,6 +146,24 @@ final class TakeoverDelayTest {
         .isEqualTo(NOW.plus(Duration.ofMillis(28_800)));
   }
 
+  /** etcd revokes an expired lease up to half a second late, and answers 0 until then. */
+  @Test
+  void an_answer_of_zero_after_the_known_end_is_no_renewal() {
+    AgentMemory first = whenLed(Duration.ofMillis(1_300), Duration.ZERO);
+    Seen second = Seen.replica().remembers(first).later(Duration.ofMillis(-400));
+    AgentMemory two = MemoryUpdate.after(second.leaseLeft(Duration.ZERO).now());
+    Seen third = Seen.replica().remembers(two).later(Duration.ofMillis(-200));
+    takesTheKey(leaseEnded(MemoryUpdate.after(third.leaseLeft(Duration.ZERO).now())));
+    waits(leaseEnded(MemoryUpdate.after(third.leaseLeft(SECOND).now())), "node2");
+  }
+
+  @Test
+  void an_answer_of_zero_may_follow_a_renewal_if_the_last_question_is_a_second_old() {
+    AgentMemory first = whenLed(Duration.ofMillis(1_300), Duration.ZERO);
+    Seen second = Seen.replica().remembers(first).later(Duration.ofMillis(-200));
+    waits(leaseEnded(MemoryUpdate.after(second.leaseLeft(Duration.ZERO).now())), "node2");
+  }
+
   /** Renewals are more frequent than the store's precision of one second. */
   @Test
   void while_a_lease_is_renewed_on_time_only_the_last_answer_counts() {
