@@ -11,6 +11,7 @@ import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
  * Opens the sessions of one pool one after another, with a pause after a failure, as HikariCP and
@@ -50,8 +51,13 @@ final class LoginQueue {
 
   private Moment latestStart;
 
+  /** The turn of the login in progress. */
+  private Optional<Held> held = Optional.empty();
+
   /** Permission for the next login, from that moment on. */
   private record Turn(Moment from) {}
+
+  private record Held(Turn turn, Moment since) {}
 
   /**
    * @param onRecovery called when the first session opens after an outage
@@ -102,6 +108,7 @@ final class LoginQueue {
     }
     delay.filter(Duration::isPositive).ifPresent(world::sleep);
     Moment start = world.monotonic();
+    turn.ifPresent(taken -> hold(new Held(taken, start)));
     Duration pause = PAUSE_AFTER_FAILURE;
     try {
       Session session = own.open(entry, limit);
@@ -119,10 +126,31 @@ final class LoginQueue {
       if (world.monotonic().since(start).compareTo(limit) < 0) {
         endSilence();
       }
-      if (turn.isPresent()) {
-        turns.put(new Turn(world.monotonic().plus(pause)));
+      passTurn(each -> turn.filter(taken -> taken == each.turn()).isPresent(), pause);
+      if (world.monotonic().since(start).compareTo(TURN_LIMIT) < 0) {
+        passTurn(this::isOverdue, pause);
       }
     }
+  }
+
+  private synchronized void hold(Held turn) {
+    held = Optional.of(turn);
+  }
+
+  private synchronized void passTurn(Predicate<Held> ends, Duration pause) {
+    if (held.filter(ends).isPresent()) {
+      held = Optional.empty();
+      turns.put(new Turn(world.monotonic().plus(pause)));
+    }
+  }
+
+  /**
+   * A login to a dead server hangs until its time limit. If it kept its turn although others are
+   * answered again, each of them would wait for {@link #TURN_LIMIT}, and the end of the outage
+   * would be noticed that much later.
+   */
+  private boolean isOverdue(Held turn) {
+    return world.monotonic().since(turn.since()).compareTo(TURN_LIMIT) >= 0;
   }
 
   /** Returns the time until a login may begin; empty if another one is waiting for that. */

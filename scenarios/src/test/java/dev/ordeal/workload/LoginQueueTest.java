@@ -91,6 +91,29 @@ class LoginQueueTest {
         .containsExactly(0L, turnLimit, turnLimit);
   }
 
+  @Test
+  void a_login_that_hangs_loses_its_turn_once_others_are_answered() {
+    List<Long> loginStarts = new ArrayList<>();
+    SimulatedWorld.run(
+        7,
+        SimulationLimits.USUAL,
+        world -> {
+          var database = new SlowDatabase(world);
+          database.silent = 1;
+          database.refuses = true;
+          var logins = new LoginQueue(world, database, () -> {});
+          var group = world.group("clients");
+          group.spawn("hangs", () -> tryLogin(logins));
+          world.sleep(Duration.ofMillis(5));
+          for (int i = 0; i < 3; i++) {
+            tryLogin(logins);
+          }
+          group.kill();
+          loginStarts.addAll(database.loginStarts);
+        });
+    assertThat(loginStarts).containsExactly(0L, 255L, 285L, 315L);
+  }
+
   /** The start times of logins that 20 clients repeat for 12 s, of which none is answered. */
   private static List<Long> silentLoginStarts(Consumer<LoginQueue> afterSixSeconds) {
     List<Long> loginStarts = new ArrayList<>();
