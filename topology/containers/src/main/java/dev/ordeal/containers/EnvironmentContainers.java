@@ -85,6 +85,7 @@ public final class EnvironmentContainers implements ContainerSet {
     }
     for (NodeName node : plan.nodes()) {
       members.put(node, store.node(nodePlan(plan, node, id)).on(engine, network, id));
+      member(node).delayKills(world, "postgres");
     }
     members.forEach((name, member) -> volumes.disk(name).ifPresent(member::useDisk));
   }

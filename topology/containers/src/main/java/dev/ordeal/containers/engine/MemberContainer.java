@@ -13,6 +13,7 @@ import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.live.machine.Machine;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.world.World;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +37,7 @@ public final class MemberContainer implements Machine {
   private final GenericContainer<?> container;
   private final Map<String, KeptShell> shells = new ConcurrentHashMap<>();
   private volatile Optional<BlockDisk> disk = Optional.empty();
+  private volatile Optional<DelayedKill> delayedKill = Optional.empty();
   private volatile Consumer<String> companion = _ -> {};
 
   MemberContainer(
@@ -90,6 +92,9 @@ public final class MemberContainer implements Machine {
 
   @Override
   public String status() {
+    if (delayedKill.filter(DelayedKill::isPending).isPresent()) {
+      return "exited";
+    }
     try {
       ContainerState state = inspect().getState();
       String status = state.getStatus();
@@ -101,11 +106,47 @@ public final class MemberContainer implements Machine {
 
   @Override
   public void kill() {
+    finishPowerOff();
+    killNow();
+  }
+
+  private void killNow() {
     // A process that waits for a frozen disk cannot exit.
     disk.ifPresent(BlockDisk::thaw);
     network.lock().leave(this::killLocked);
     closeShells();
     disk.ifPresent(BlockDisk::recover);
+  }
+
+  /**
+   * Lets a power loss use a {@link DelayedKill}; the container needs Bash.
+   *
+   * @param user who runs all its processes
+   */
+  public void delayKills(World world, String user) {
+    delayedKill =
+        Optional.of(
+            new DelayedKill(world, (line, limit) -> shellOf(user).run(line, limit), this::killNow));
+  }
+
+  /** Does the work in advance that would delay {@link #powerOff}. */
+  public void preparePowerOff() {
+    delayedKillIfRunning().ifPresent(DelayedKill::prepare);
+  }
+
+  @Override
+  public void powerOff() {
+    delayedKillIfRunning().ifPresentOrElse(DelayedKill::begin, this::kill);
+  }
+
+  /** A disk that has lost its unsynced writes has to be recovered at once. */
+  private Optional<DelayedKill> delayedKillIfRunning() {
+    return delayedKill.filter(_ -> disk.isEmpty() && status().equals("running"));
+  }
+
+  /** Precedes every operation that depends on whether the container runs. */
+  private void finishPowerOff() {
+    delayedKill.ifPresent(DelayedKill::finish);
   }
 
   @Override
@@ -155,6 +196,8 @@ public final class MemberContainer implements Machine {
     network.lock().markEnding(id());
     try {
       client().killContainerCmd(id()).exec();
+    } catch (NotFoundException e) {
+      // It has been removed.
     } catch (ConflictException e) {
       // It is not running, or it is paused and its cgroup version holds SIGKILL back.
       if (status().equals("paused")) {
@@ -166,6 +209,7 @@ public final class MemberContainer implements Machine {
 
   @Override
   public void start() {
+    finishPowerOff();
     String status = status();
     if (status.equals("paused")) {
       resume();
@@ -190,6 +234,7 @@ public final class MemberContainer implements Machine {
    */
   @Override
   public void stop(Duration limit) {
+    finishPowerOff();
     disk.ifPresent(BlockDisk::thaw);
     try {
       client().stopContainerCmd(id()).withTimeout((int) limit.toSeconds()).exec();
@@ -211,6 +256,7 @@ public final class MemberContainer implements Machine {
    */
   @Override
   public void pause() {
+    finishPowerOff();
     for (int attempt = 1; ; attempt++) {
       try {
         client().pauseContainerCmd(id()).exec();
@@ -275,6 +321,7 @@ public final class MemberContainer implements Machine {
 
   @Override
   public ExecAnswer exec(String user, Duration limit, String... command) {
+    finishPowerOff();
     return engine.exec(id(), user, limit, command);
   }
 
@@ -293,9 +340,12 @@ public final class MemberContainer implements Machine {
    * among the output, on one line.
    */
   public ExecAnswer execInShell(String user, Duration limit, String... command) throws IOException {
-    return shells
-        .computeIfAbsent(user, _ -> new KeptShell(client(), this::id, user))
-        .run(limit, command);
+    finishPowerOff();
+    return shellOf(user).run(limit, command);
+  }
+
+  private KeptShell shellOf(String user) {
+    return shells.computeIfAbsent(user, _ -> new KeptShell(client(), this::id, user));
   }
 
   InspectContainerResponse inspect() {
@@ -303,6 +353,7 @@ public final class MemberContainer implements Machine {
   }
 
   public void execDetached(String user, String... command) {
+    finishPowerOff();
     engine.execDetached(id(), user, command);
   }
 
@@ -314,6 +365,7 @@ public final class MemberContainer implements Machine {
     if (!wasCreated()) {
       return;
     }
+    finishPowerOff();
     closeShells();
     leave();
     engine.remove(id());

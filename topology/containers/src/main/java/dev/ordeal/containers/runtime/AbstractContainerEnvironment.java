@@ -35,6 +35,7 @@ import dev.ordeal.live.LiveStores;
 import dev.ordeal.live.Logins;
 import dev.ordeal.live.audit.IntegrityAudit;
 import dev.ordeal.live.faults.Processes;
+import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.live.network.Addresses;
 import dev.ordeal.live.probes.ProxyProbe;
 import dev.ordeal.live.probes.StoreProbes;
@@ -255,6 +256,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   private void awaitSteady(Wait wait) {
     steady.await(this, containers().addresses(), clients(), routeCheckTime(), wait);
     virtualAddress().awaitHolder(wait, () -> probes().cluster(CALL_LIMIT).leader());
+    Parallel.forEach(plan.nodes(), node -> containers().member(node).preparePowerOff());
     Waiting.during("the disks to be synced", containers()::syncDisks);
     cpuTime.ifPresent(CpuAccount::close);
     cpuTime =

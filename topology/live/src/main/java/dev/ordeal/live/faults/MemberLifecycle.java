@@ -12,9 +12,18 @@ public record MemberLifecycle(MemberNetwork network, Machine machine) {
 
   /** Sends SIGKILL to all its processes. */
   public void kill() {
+    end(machine::kill);
+  }
+
+  /** Ends all its processes without disturbing other machines; it must be isolated already. */
+  void powerOff() {
+    end(machine::powerOff);
+  }
+
+  private void end(Runnable ending) {
     network.down(machine.name());
     try {
-      machine.kill();
+      ending.run();
     } catch (RuntimeException e) {
       network.up(machine.name());
       throw e;

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Drops every packet on the member's links first, so that its peers do not see their connections
- * close, and then sends SIGKILL.
+ * close, and then ends its processes.
  */
 public final class PoweringOff {
   private PoweringOff() {}
@@ -22,7 +22,7 @@ public final class PoweringOff {
     try {
       synchronized (life.machine()) {
         dropped = life.machine().dropUnsyncedWrites();
-        life.kill();
+        life.powerOff();
       }
     } catch (RuntimeException e) {
       isolation.end(() -> "");

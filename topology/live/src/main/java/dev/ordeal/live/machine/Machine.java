@@ -33,6 +33,14 @@ public interface Machine {
   /** Ends all its processes at once; does nothing when it is not running. */
   void kill();
 
+  /**
+   * Ends all its work at once, like {@link #kill}. The processes may be removed later, if that
+   * takes CPU time from other machines.
+   */
+  default void powerOff() {
+    kill();
+  }
+
   /** Discards what it has not synced, ahead of {@link #kill}; false if its disk cannot do that. */
   default boolean dropUnsyncedWrites() {
     return false;
