@@ -165,6 +165,9 @@ public final class Symptoms {
 
   private Optional<Symptom> ofLeader(Span term, long at) {
     String node = term.node();
+    if (isTakingOver(term, at)) {
+      return Optional.empty();
+    }
     if (commits.show(node, at, s -> s.result() == CommitResult.READ_ONLY)) {
       boolean wasDemoted =
           servers.show(node, at, s -> s.role().equals(Optional.of(Role.REPLICA.name())))
@@ -179,6 +182,15 @@ public final class Symptoms {
             commits.show(node, at, _ -> true)
                 ? found(Part.SERVER, node, "it did not complete commits")
                 : Optional.empty());
+  }
+
+  /** Whether a new leader is still before its first commit, which follows in the usual time. */
+  private boolean isTakingOver(Span term, long at) {
+    return run.commits(term.fromNs(), term.fromNs() + ELECTION_NS).stream()
+        .filter(commit -> commit.node().equals(term.node()))
+        .findFirst()
+        .filter(first -> first.atNs() >= at)
+        .isPresent();
   }
 
   private Optional<Symptom> ofElection(Span last, long at) {

@@ -12,12 +12,13 @@ final class LeaderKeyHandovers {
 
   /** {@code The leader key passed from node1 to node2 between 3.100 s and 3.500 s}. */
   static String describe(Handover handover) {
-    return "The leader key passed from %s to %s between %s and %s"
+    String from = DurationText.seconds(handover.from().toNs());
+    String to = DurationText.seconds(handover.to().fromNs());
+    return "The leader key passed from %s to %s %s"
         .formatted(
             handover.from().node(),
             handover.to().node(),
-            DurationText.seconds(handover.from().toNs()),
-            DurationText.seconds(handover.to().fromNs()));
+            from.equals(to) ? "at " + to : "between " + from + " and " + to);
   }
 
   /** Adds the handover to the witnesses. */

@@ -124,6 +124,22 @@ class DiagnosisTest {
   }
 
   @Test
+  void a_new_leader_is_not_blamed_for_the_usual_time_of_its_promotion() throws IOException {
+    assertThat(diagnosis(promotedAt(11_500))).contains(UNKNOWN);
+    assertThat(diagnosis(promotedAt(12_900)))
+        .contains("the server of node2; it was the leader, but read-only");
+  }
+
+  private static EvidenceBuilder promotedAt(long millis) {
+    return new EvidenceBuilder()
+        .leader(1, "node1")
+        .leader(10_000, "node2")
+        .commits("node2", 9_000, millis - 20, CommitResult.READ_ONLY, 1)
+        .commits("node2", millis, 13_000, CommitResult.COMMITTED, 2)
+        .ended(14_000);
+  }
+
+  @Test
   void a_proxy_is_not_blamed_for_following_the_agent() throws IOException {
     log("proxy1", "10 [WARNING]  (8) : Server primary/node1 is DOWN, reason: Layer7 timeout");
 
