@@ -2,6 +2,7 @@ package dev.ordeal.language;
 
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.FastFailoverSetting;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Position;
@@ -68,6 +69,9 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
               fault.type() == FaultType.SLOW_DISK
                   ? "use `member` for the disk of a store member"
                   : A_NODE);
+      case StepAction.Reconfigure(var keys) ->
+          FastFailoverSetting.checkTimeout(
+              keys, written.value(FastFailoverSetting.TIMEOUT), problems);
       case StepAction.RunCommand command -> {
         CommandSyntax.check(command, step, written, problems);
         if (command.type() == FaultType.SQL) {

@@ -97,8 +97,10 @@ final class EnvironmentRules {
         plan, place(file, AGENT, CONFIGURATION), place(file, AGENT, TAGS), problems);
     plan.storage().check(plan.diskMegabytes(), file, problems);
     plan.images().versions().noteUnused(plan, problems);
-    FastFailoverSetting.checkTimeout(
-        plan.agent().configuration(), place(file, AGENT, CONFIGURATION), problems);
+    if (FastFailoverSetting.timeout(plan.agent().configuration()).isPresent()) {
+      FastFailoverSetting.checkTimeout(
+          plan.agent().configuration(), place(file, AGENT, CONFIGURATION), problems);
+    }
     FastFailoverSetting.obstacle(plan)
         .ifPresent(reason -> problems.note("`fast_failover` has no effect: " + reason));
     ownKeys(plan, file, problems);

@@ -45,9 +45,10 @@ public final class FastFailoverSetting {
   }
 
   /** Reports a timeout that the agent would not take as it is probably meant. */
-  static void checkTimeout(Map<String, String> configuration, Position place, Problems problems) {
+  public static void checkTimeout(
+      Map<String, String> configuration, Position place, Problems problems) {
     Optional<String> text = text(configuration, TIMEOUT);
-    if (text.isEmpty() || timeout(configuration).isEmpty()) {
+    if (text.isEmpty()) {
       return;
     }
     Optional<Duration> written = duration(text.get());
