@@ -1,6 +1,6 @@
 scenario: 'found by seed 117: leaders-at-once broken'
-about: 'Generated and shortened by `ordeal explore`. The voter''s server is killed just after its vote, so
-  that time must follow the timing of the agent.'
+about: 'Generated and shortened by `ordeal explore`; with seed 117 in simulation, two nodes commit at once.
+  The voter''s server is killed just after its vote, so that time must follow the timing of the agent.'
 environment: three-nodes-fast-failover
 workload: {writes: 50/s}
 warm-up: 2s
