@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.ClusterRecord;
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
+import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.rules.HaPolicy;
@@ -30,12 +31,6 @@ import java.util.Optional;
 public final class Agent {
   private static final Duration RELEASE_POLL = Duration.ofMillis(10);
   private static final Duration PAUSE_AFTER_ERROR = Duration.ofSeconds(1);
-
-  /**
-   * How long a promotion or the start of a primary has the CPUs and the store to itself, before the
-   * upkeep of its cycle and the next cycles. Most end within this time.
-   */
-  private static final Duration HEAD_START = Duration.ofMillis(200);
 
   private final AgentParts parts;
   private final World world;
@@ -61,6 +56,7 @@ public final class Agent {
   private final ConfigurationUpkeep configuration;
 
   private volatile DynamicSettings settings = DynamicSettings.DEFAULTS;
+  private Optional<Observation> lastSeen = Optional.empty();
   private String lastReason = "";
   private final FastFailoverLog fastFailoverLog = new FastFailoverLog();
   private Optional<String> lastAwaited = Optional.empty();
@@ -206,6 +202,7 @@ public final class Agent {
         }
         failed = true;
         reasons = cycleSleep.await(runCycle(shortcuts.isOnlyEndOfPrimary(reasons)));
+        yieldToCandidate(reasons);
         shortcuts.forBallot(reasons).filter(_ -> !stopped).ifPresent(this::takeBallotStep);
         failed = false;
       } catch (RuntimeException e) {
@@ -252,6 +249,7 @@ public final class Agent {
     shortcuts.forget();
     Observation seen =
         primaryEnded ? observer.observeEndOfPrimary(settings) : observer.observe(settings);
+    lastSeen = Optional.of(seen);
     settings = seen.settings();
     HaPolicy.standing(seen).forEach(standing -> actor.act(seen, standing));
     configuration.keep(seen);
@@ -270,7 +268,7 @@ public final class Agent {
     fastFailoverLog.report(seen, parts.log());
     logAwaited(seen);
     long jobsBefore = jobs.begun();
-    boolean tookKey = actor.act(seen, decision);
+    boolean tookKey = actor.act(seen, decision.withoutUpkeep());
     Decision outcome = contested && !tookKey ? lost(decision) : decision;
     if (contested) {
       log(outcome);
@@ -285,9 +283,10 @@ public final class Agent {
     boolean jobActive = seen.job().isPresent() || beganJob;
     boolean holdsKey = seen.isNamedLeader() || tookKey;
     boolean isOutdated = false;
-    if (beganJob && getsHeadStart(seen, decision)) {
+    if (beganJob && RightOfWay.goesToJob(seen, decision)) {
       publish(seen, outcome, holdsKey, jobActive);
-      isOutdated = jobs.lastEndsWithin(HEAD_START);
+      isOutdated = yieldToJob();
+      actor.act(seen, decision.upkeep());
     }
     if (!isOutdated) {
       finishCycle(seen, beganJob);
@@ -298,11 +297,23 @@ public final class Agent {
     return memberKey.dueBy(CyclePace.due(seen, keeper.view(), jobs.current().isPresent()));
   }
 
-  /** With fast failover, a leader that restarts its server must be quick to close a ballot. */
-  private static boolean getsHeadStart(Observation seen, Decision decision) {
-    return decision.promotes()
-        || (decision.actions().contains(new Action.StartAsPrimary())
-            && FastFailover.timeout(seen).isEmpty());
+  /** Returns whether the job has ended, which outdates the observation of this cycle. */
+  private boolean yieldToJob() {
+    boolean hasEnded = jobs.lastEndsWithin(RightOfWay.LIMIT);
+    if (hasEnded && requests.snapshot().role() == MemberRole.PRIMARY) {
+      world.sleep(RightOfWay.FIRST_LOGINS);
+    }
+    return hasEnded;
+  }
+
+  private void yieldToCandidate(List<WakeReason> reasons) {
+    boolean stepsDown =
+        channel.role().current() == MemberRole.DEMOTED
+            || jobs.current().filter(job -> job.kind() == Job.Kind.DEMOTE).isPresent();
+    if (lastSeen.filter(last -> RightOfWay.goesToCandidate(last, stepsDown, reasons)).isPresent()) {
+      world.sleep(RightOfWay.LIMIT);
+      cycleSleep.await(world.monotonic());
+    }
   }
 
   /** Runs the callbacks for role changes that no job causes; jobs run their own. */

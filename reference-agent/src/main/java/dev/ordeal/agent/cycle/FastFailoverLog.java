@@ -1,5 +1,6 @@
 package dev.ordeal.agent.cycle;
 
+import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.takeover.FastFailover;
 import java.util.Optional;
@@ -10,7 +11,13 @@ final class FastFailoverLog {
   private Optional<String> lastShortage = Optional.empty();
 
   void report(Observation seen, AgentMessages log) {
-    if (!seen.isNamedLeader() || !seen.server().isPrimary()) {
+    // After a promotion, the member key shows the new role only at the end of the cycle.
+    boolean isPublished =
+        seen.store()
+            .leaderMember()
+            .filter(member -> member.role() == MemberRole.PRIMARY)
+            .isPresent();
+    if (!seen.isNamedLeader() || !seen.server().isPrimary() || !isPublished) {
       return;
     }
     Optional<String> obstacle = FastFailover.obstacle(seen);

@@ -41,7 +41,7 @@ final class IsolationWatch {
                     && seen.server().isPrimary()
                     && FastFailover.isAvailable(seen));
     if (timeout.isPresent() && (task == null || task.isDone())) {
-      task = group.spawn("watch the standbys", this::run);
+      task = group.spawnDedicated("watch the standbys", this::run);
     }
   }
 

@@ -6,9 +6,7 @@ import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.ReplicationSources;
 import dev.ordeal.agent.policy.takeover.FastFailover;
-import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
-import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,7 +43,7 @@ final class LeaderProbe {
                 ReplicationSources.leader(seen).map(server -> new Target(server, timeout)));
     if (!wanted.equals(current.map(probing -> probing.target))) {
       current = wanted.map(Probing::new);
-      current.ifPresent(probing -> group.spawn("probe the leader", probing::run));
+      current.ifPresent(Probing::start);
     }
   }
 
@@ -61,16 +59,35 @@ final class LeaderProbe {
     private final Target target;
     private volatile LeaderContact contact = LeaderContact.NONE;
 
+    /** When the probe was sent that has no reply yet. */
+    private Optional<Moment> pending = Optional.empty();
+
     Probing(Target target) {
       this.target = target;
     }
 
-    void run() {
+    /** Two lasting threads cost far less CPU time than a task for each probe. */
+    void start() {
+      group.spawnDedicated("probe the leader", this::run);
+      group.spawnDedicated("time the probes", this::watch);
+    }
+
+    private void run() {
       try (LivenessProbe probe = parts.postgres().probe(target.server())) {
-        Mailbox<LivenessProbe.Reply> replies = parts.world().mailbox();
         while (isCurrent()) {
-          parts.world().sleep(ask(probe, replies));
+          Moment sent = begin();
+          parts.world().sleep(end(sent, probe.ask()));
         }
+      } finally {
+        // An error of this agent is no silence of the leader.
+        forgetPending();
+      }
+    }
+
+    /** Reports the silence long before the probe's own time limits end it. */
+    private void watch() {
+      while (isCurrent()) {
+        parts.world().sleep(checkPending());
       }
     }
 
@@ -78,15 +95,31 @@ final class LeaderProbe {
       return current.filter(probing -> probing == this).isPresent();
     }
 
-    /** Returns the time until the next probe. */
-    private Duration ask(LivenessProbe probe, Mailbox<LivenessProbe.Reply> replies) {
-      Moment sent = parts.world().monotonic();
-      Task asking = group.spawn("probe", () -> replies.put(probe.ask()));
-      while (!asking.join(target.timeout().dividedBy(2))) {
-        // The probe has time limits of its own.
-        silent(sent);
+    private synchronized Moment begin() {
+      Moment now = parts.world().monotonic();
+      pending = Optional.of(now);
+      return now;
+    }
+
+    private synchronized void forgetPending() {
+      pending = Optional.empty();
+    }
+
+    /** Returns the time until a probe can next be overdue. */
+    private synchronized Duration checkPending() {
+      Duration patience = target.timeout().dividedBy(2);
+      Moment now = parts.world().monotonic();
+      Duration left = pending.orElse(now).plus(patience).since(now);
+      if (left.isPositive()) {
+        return left;
       }
-      LivenessProbe.Reply reply = replies.take(Duration.ZERO).orElse(LivenessProbe.Reply.NONE);
+      pending.ifPresent(this::silent);
+      return patience;
+    }
+
+    /** Returns the time until the next probe. */
+    private synchronized Duration end(Moment sent, LivenessProbe.Reply reply) {
+      pending = Optional.empty();
       if (reply == LivenessProbe.Reply.NONE) {
         silent(sent);
       } else {

@@ -122,7 +122,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
 
   @Override
   public Optional<ServerStatus> status() {
-    if (!parts.postmaster().isAlive()) {
+    if (!parts.postmaster().isAlive() || serverStop.isShuttingDown()) {
       return Optional.empty();
     }
     try {

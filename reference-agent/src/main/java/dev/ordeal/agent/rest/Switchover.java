@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
 record Switchover(Requests requests, Dcs dcs, World world) {
   private static final Logger LOG = LoggerFactory.getLogger(Switchover.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /** Reading the store at every poll would slow down the switchover, which needs the store too. */
+  private static final int POLLS_PER_READ = 10;
+
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration MINIMUM_WAIT = Duration.ofSeconds(10);
 
@@ -66,9 +70,16 @@ record Switchover(Requests requests, Dcs dcs, World world) {
     Duration loopWait = snapshot.settings().timing().loopWait();
     Duration limit = max(loopWait, MINIMUM_WAIT).multipliedBy(2);
     Moment end = world.monotonic().plus(limit);
-    while (world.monotonic().isBefore(end)) {
+    for (int polls = 1; world.monotonic().isBefore(end); polls++) {
       world.sleep(POLL_INTERVAL);
-      Optional<RestResponse> result = poll(request, before);
+      boolean seemsOver =
+          requests
+              .snapshot()
+              .store()
+              .flatMap(last -> SwitchoverRules.result(request, before, last))
+              .isPresent();
+      Optional<RestResponse> result =
+          seemsOver || polls % POLLS_PER_READ == 0 ? poll(request, before) : Optional.empty();
       if (result.isPresent()) {
         RestResponse response = result.get();
         return response.code() == 200

@@ -22,6 +22,21 @@ public record Decision(String rule, String reason, List<Action> actions) {
     return actions.stream().anyMatch(Action.Promote.class::isInstance);
   }
 
+  /** Without the actions that can wait for the end of its promotion. */
+  public Decision withoutUpkeep() {
+    return new Decision(rule, reason, actions.stream().filter(each -> !isUpkeep(each)).toList());
+  }
+
+  /** Only those actions. */
+  public Decision upkeep() {
+    return new Decision(rule, reason, actions.stream().filter(this::isUpkeep).toList());
+  }
+
+  /** Clearing a request wakes every member. */
+  private boolean isUpkeep(Action action) {
+    return action instanceof Action.ClearFailover && promotes();
+  }
+
   /** Whether it tries to acquire the leader key, which may be refused. */
   public boolean takesKey() {
     return actions.contains(new Action.TakeLeaderKey())

@@ -20,7 +20,10 @@ public record Suspicion(Moment since, Duration timeout) {
   private static final Duration LEAST_PAUSE = Duration.ofSeconds(1);
 
   private static final Duration URGENCY = Duration.ofSeconds(2);
-  private static final int CYCLES_IN_TIMEOUT = 4;
+  private static final int CYCLES_IN_TIMEOUT = 2;
+
+  /** A cycle this long before the vote spares it a read of the store. */
+  private static final Duration BEFORE_VOTE = Duration.ofMillis(35);
 
   /** Empty unless this node may act on it. A leader that it has accepted in failsafe mode stays. */
   static Optional<Suspicion> of(Observation seen) {
@@ -67,12 +70,17 @@ public record Suspicion(Moment since, Duration timeout) {
     return max(since.plus(timeout), opened.plus(timeout.dividedBy(2)));
   }
 
+  private Moment beforeVote(Observation seen) {
+    Moment early = votesAt(seen).minus(BEFORE_VOTE);
+    return seen.now().isBefore(early.minus(BEFORE_VOTE.dividedBy(2))) ? early : votesAt(seen);
+  }
+
   /** When the next cycle is due because of a suspicion or a ballot. */
   public static Optional<Moment> nextCycle(Observation seen) {
     boolean isOpen = seen.store().ballot().isPresent();
     Optional<Moment> step =
         of(seen)
-            .map(it -> isOpen ? it.votesAt(seen) : it.opensAt(seen))
+            .map(it -> isOpen ? it.beforeVote(seen) : it.opensAt(seen))
             .filter(seen.now()::isBefore);
     Optional<Moment> poll =
         FastFailover.timeout(seen)

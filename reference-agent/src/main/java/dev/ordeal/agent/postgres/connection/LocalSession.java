@@ -128,8 +128,8 @@ public final class LocalSession implements AutoCloseable {
   public <T> List<T> rows(String sql, RowReader<T> reader) throws SQLException {
     return use(each -> {
       List<T> rows = new ArrayList<>();
-      try (Statement statement = each.createStatement();
-          ResultSet result = statement.executeQuery(sql)) {
+      try (PreparedStatement statement = each.prepareStatement(sql);
+          ResultSet result = statement.executeQuery()) {
         while (result.next()) {
           rows.add(reader.read(result));
         }

@@ -40,6 +40,7 @@ public final class ServerStop {
 
   private final ServerComponents parts;
   private volatile boolean interrupted;
+  private volatile boolean awaitsShutdown;
 
   public ServerStop(ServerComponents parts) {
     this.parts = parts;
@@ -73,9 +74,14 @@ public final class ServerStop {
       parts.queries().close();
       parts.directory().releaseReserveIfFull();
       boolean isSent = parts.postmaster().signal(ServerProcess.Signal.INT);
-      if (isSent && awaitFastStop(end.since(parts.world().monotonic()), senders)) {
-        parts.state().become(ServerState.STOPPED);
-        return;
+      awaitsShutdown = isSent;
+      try {
+        if (isSent && awaitFastStop(end.since(parts.world().monotonic()), senders)) {
+          parts.state().become(ServerState.STOPPED);
+          return;
+        }
+      } finally {
+        awaitsShutdown = false;
       }
     }
     parts.postmaster().signal(ServerProcess.Signal.QUIT);
@@ -87,6 +93,11 @@ public final class ServerStop {
       }
     }
     parts.state().become(ServerState.STOPPED);
+  }
+
+  /** Whether a fast stop is under way. The server refuses logins then, and each one delays it. */
+  public boolean isShuttingDown() {
+    return awaitsShutdown;
   }
 
   /** Makes a fast stop an immediate one; returns whether the server is stopping. */

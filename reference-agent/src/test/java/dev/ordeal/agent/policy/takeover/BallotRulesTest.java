@@ -84,10 +84,17 @@ class BallotRulesTest {
 
   @Test
   void the_time_to_close_a_ballot_counts_from_its_report_unless_the_store_was_slow() {
+    // The next cycle precedes the vote by 35 ms.
     assertThat(Suspicion.nextCycle(of(voter()).silentFor(5000).reported(60).now()))
-        .contains(ago(-140));
+        .contains(ago(-140 + 35));
     assertThat(Suspicion.nextCycle(of(voter()).silentFor(5000).reported(3000).now()))
-        .contains(ago(-100));
+        .contains(ago(-100 + 35));
+  }
+
+  @Test
+  void after_a_cycle_shortly_before_the_vote_the_next_is_due_for_the_vote() {
+    assertThat(Suspicion.nextCycle(of(voter()).silentFor(5000).openFor(160).reported(160).now()))
+        .contains(ago(-40));
   }
 
   @Test
