@@ -66,7 +66,7 @@ final class LeaderProbe {
       this.target = target;
     }
 
-    /** Two lasting threads cost far less CPU time than a task for each probe. */
+    /** Two lasting threads need fewer wake-ups than a task for each probe. */
     void start() {
       group.spawnDedicated("probe the leader", this::run);
       group.spawnDedicated("time the probes", this::watch);

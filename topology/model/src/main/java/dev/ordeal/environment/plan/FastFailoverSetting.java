@@ -47,7 +47,8 @@ public final class FastFailoverSetting {
   /** Reports a timeout that the agent would not take as it is probably meant. */
   public static void checkTimeout(
       Map<String, String> configuration, Position place, Problems problems) {
-    Optional<String> text = text(configuration, TIMEOUT);
+    // Null removes the key.
+    Optional<String> text = text(configuration, TIMEOUT).filter(value -> !value.equals("null"));
     if (text.isEmpty()) {
       return;
     }

@@ -2,6 +2,8 @@ package dev.ordeal.environment.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,5 +23,13 @@ final class FastFailoverSettingTest {
             FastFailoverSetting.timeout(
                 Map.of("fast_failover", "true", "fast_failover_timeout", written)))
         .contains(Duration.ofMillis(millis));
+  }
+
+  @Test
+  void removing_the_timeout_is_no_mistake() {
+    var problems = new Problems();
+    FastFailoverSetting.checkTimeout(
+        Map.of(FastFailoverSetting.TIMEOUT, "null"), new Position("steps.yaml", 1, 1), problems);
+    assertThat(problems.inOrder()).isEmpty();
   }
 }
