@@ -5,7 +5,7 @@
 describes_running_cluster() {
   local file
   for file in "$2" "$1"/{,environments/}"$2"{,.yaml,.yml}; do
-    if [ -f "$file" ] && grep -qs '^existing:' -- "$file"; then return 0; fi
+    if [ -f "$file" ] && grep -Eqs '^(existing|kubernetes):' -- "$file"; then return 0; fi
   done
   return 1
 }
@@ -20,7 +20,7 @@ guess_needs() {
   [ "$1" != adopt ] || [[ " $* " == *" --start "* ]] || needs=nothing
   for argument in "${@:2}"; do
     case $argument in
-      --confirm | --confirm=*) echo running-cluster && return ;;
+      --confirm | --confirm=* | kubernetes:*) echo running-cluster && return ;;
       # An assessment of a URL runs on a copy.
       http://* | https://*) [ "$1" = assess ] || { echo running-cluster && return; } ;;
       -h | --help | -V | --version | --from | --from=* | [Ss]imulated | --world=[Ss]imulated) needs=nothing ;;

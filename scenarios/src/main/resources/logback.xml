@@ -9,6 +9,7 @@
   <logger name="org.testcontainers" level="${ordeal.log.libraries:-ERROR}"/>
   <logger name="tc" level="${ordeal.log.libraries:-ERROR}"/>
   <logger name="io.etcd" level="${ordeal.log.libraries:-ERROR}"/>
+  <logger name="io.fabric8" level="${ordeal.log.libraries:-OFF}"/>
   <logger name="io.grpc" level="${ordeal.log.libraries:-ERROR}"/>
   <logger name="io.vertx" level="${ordeal.log.libraries:-ERROR}"/>
   <logger name="org.postgresql" level="${ordeal.log.libraries:-ERROR}"/>

@@ -106,6 +106,9 @@ public record Outage(
     if (backAt.isEmpty()) {
       return this;
     }
+    if (!run.evidence().list(Event.KubernetesChange.class).isEmpty()) {
+      return new Outage(fromNs, toNs, ended, backAt, KubernetesPhases.of(run, this));
+    }
     String next = backAt.get();
     List<Part> parts = new ArrayList<>();
     boolean isKeyWatched = LeaderSource.of(run.evidence()) == LeaderSource.STORE;
@@ -180,7 +183,7 @@ public record Outage(
         .findFirst();
   }
 
-  private static Optional<Long> firstCommit(Run run, String node, long sinceNs) {
+  static Optional<Long> firstCommit(Run run, String node, long sinceNs) {
     return commitProbes(run, node)
         .filter(p -> p.result() == CommitResult.COMMITTED)
         .map(Event.CommitProbe::atNs)

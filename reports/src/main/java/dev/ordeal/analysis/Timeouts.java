@@ -112,9 +112,10 @@ public final class Timeouts {
     List<Span> parts = new ArrayList<>();
     long from = span.fromNs();
     for (FaultSpan fault : run.faults()) {
-      // Behind a cut that a user's command has made, the server may go on committing.
+      // On a user's cluster, a server may go on committing behind a cut, and until its eviction.
       boolean mayHide =
-          fault.fault().equals("cut") && run.evidence().run().world().equals("existing");
+          List.of("cut", "cut-api", "drain").contains(fault.fault())
+              && run.evidence().run().world().equals("existing");
       if (fault.askedNs() <= span.toNs() && fault.concerns(span.node()) && !mayHide) {
         if (from < fault.askedNs()) {
           parts.add(new Span(span.node(), from, fault.askedNs()));

@@ -505,6 +505,30 @@ public sealed interface Event {
     }
   }
 
+  /**
+   * The API server of Kubernetes reported a change. The time is that of its arrival.
+   *
+   * @param object the name of the pod, Service or cluster
+   * @param nodes for a leader, the member that is named; for endpoints, the ready ones
+   */
+  record KubernetesChange(long atNs, Aspect aspect, String object, List<String> nodes, String words)
+      implements Event {
+    public enum Aspect {
+      /** An event, as {@code kubectl events} shows it. */
+      EVENT,
+      /** The address, readiness or role label of a pod. */
+      POD,
+      /** The member that the operator or Patroni wants to be the primary. */
+      LEADER,
+      /** The members behind the Service for writes. */
+      ENDPOINTS
+    }
+
+    public KubernetesChange {
+      nodes = List.copyOf(nodes);
+    }
+  }
+
   /** The run ended. {@code completed} is false if it was aborted; {@code reason} says why. */
   record RunEnded(long atNs, boolean completed, String reason) implements Event {}
 }

@@ -17,6 +17,9 @@ public enum Capability {
   SIMULATION("the simulation", "use --world simulated"),
   COMPOSE_PROJECT("a Compose environment", "use `image`, or an environment with `compose`"),
   RUNNING_CLUSTER("a cluster that already runs"),
+  KUBERNETES(
+      "a cluster on Kubernetes",
+      "write its environment with `ordeal adopt kubernetes:NAMESPACE/NAME`"),
   SPARE_CONNECTIONS("servers that have no other users"),
   INSTRUMENTED_MEMBERS("members with Ordeal's tools for clocks, disks and data"),
   MANAGED_SETTINGS("settings that Ordeal writes"),

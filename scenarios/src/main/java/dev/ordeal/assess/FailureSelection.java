@@ -15,6 +15,12 @@ import java.util.Set;
 record FailureSelection(Subject subject, Assessor.Request request) {
   /** Why the harms of a failure do not count; empty if they do. */
   Optional<String> reasonToIgnore(StandardFailure failure) {
+    if (!failure.existsIn(subject.plan())) {
+      return Optional.of(
+          subject.plan().offers(Capability.KUBERNETES)
+              ? "it does not exist on Kubernetes"
+              : "it exists only on Kubernetes");
+    }
     if (!request.failures().contains(failure)) {
       return Optional.of("not selected");
     }
@@ -35,6 +41,9 @@ record FailureSelection(Subject subject, Assessor.Request request) {
 
   /** Whether a failure is neither run nor mentioned. */
   boolean isNeedless(StandardFailure failure, List<Forecast> forecasts) {
+    if (!failure.existsIn(subject.plan())) {
+      return !(request.namesFailures() && request.failures().contains(failure));
+    }
     return failure.isTargeted()
         && !(request.namesFailures() && counts(failure))
         && forecasts.stream().noneMatch(each -> each.failure() == failure);

@@ -69,7 +69,7 @@ final class Review {
     this.isSelected = isSelected;
     advised = asIs;
     forecasts = forecasts(asIs, Set.of());
-    List<AdviceRule> open = new ArrayList<>(Rules.all());
+    List<AdviceRule> open = new ArrayList<>(Rules.of(asIs));
     // Later advice can cause the weakness of an earlier rule.
     boolean hasAdvised = true;
     while (hasAdvised) {
@@ -148,6 +148,7 @@ final class Review {
   /** An RPO does not depend on which failures were selected. */
   private List<Finding> predicted(RuleResult diagnosis) {
     return diagnosis.predicted().stream()
+        .filter(each -> each.failure().existsIn(asIs.plan()))
         .filter(each ->
             isSelected.test(each.failure())
                 || (each.harm() == Harm.LOST_WRITES && asIs.objective().rpo().isPresent()))
@@ -182,7 +183,7 @@ final class Review {
    */
   private List<Forecast> forecasts(Situation situation, Set<String> followed) {
     List<Finding> all =
-        Rules.all().stream()
+        Rules.of(situation).stream()
             .filter(rule -> !followed.contains(rule.name()))
             .flatMap(rule -> rule.diagnose(situation).stream())
             .flatMap(diagnosis -> predicted(diagnosis).stream())

@@ -80,7 +80,7 @@ enum CommandNeeds {
       case "calibrate" -> Optional.of(call.hasMatchedOption("--from") ? NOTHING : CONTAINERS);
       case "adopt" ->
           Optional.of(
-              files.stream().anyMatch(file -> file.matches("https?:/.*"))
+              files.stream().anyMatch(file -> file.matches("(https?:/|kubernetes:).*"))
                   ? RUNNING_CLUSTER
                   : call.hasMatchedOption("--start") ? CONTAINERS : NOTHING);
       case "up" -> ofInput(files, List.of());

@@ -111,6 +111,8 @@ final class Masking {
               e.atNs(), e.startedNs(), e.member(), of(e.command()), e.status(), of(e.output()));
       case Event.IntegrityChecked e ->
           new Event.IntegrityChecked(e.atNs(), e.subject(), e.node(), e.intact(), of(e.words()));
+      case Event.KubernetesChange e ->
+          new Event.KubernetesChange(e.atNs(), e.aspect(), e.object(), e.nodes(), of(e.words()));
       case Event.SensorStopped e ->
           new Event.SensorStopped(e.atNs(), e.sensor(), e.target(), of(e.reason()));
       case Event.Note e ->

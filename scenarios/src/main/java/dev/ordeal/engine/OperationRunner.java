@@ -52,6 +52,7 @@ final class OperationRunner {
   List<Operation> operations(StepAction.Request action) throws UnresolvedTarget {
     return switch (action) {
       case StepAction.Switchover a -> List.of(switchover(a));
+      case StepAction.RollingRestart _ -> List.of(new Operation.RollingRestart());
       case StepAction.Failover a -> List.of(new Operation.Failover(one(resolver, a.to())));
       case StepAction.Reconfigure a -> List.of(new Operation.Reconfigure(a.configuration()));
       case StepAction.RestartServer a -> onEach(a.target(), Operation.RestartServer::new);
@@ -225,7 +226,7 @@ final class OperationRunner {
       case Operation.RestartServer o -> List.of(o.node().value());
       case Operation.Reinitialize o -> List.of(o.node().value());
       case Operation.ReplaceAgent o -> List.of(o.node().value());
-      case Operation.Reconfigure o -> List.of();
+      case Operation.Reconfigure _, Operation.RollingRestart _ -> List.of();
       case Operation.Scheduled o -> targets(o.operation());
       case Operation.Maintenance o -> List.of();
     };

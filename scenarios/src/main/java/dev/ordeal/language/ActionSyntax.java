@@ -82,6 +82,10 @@ final class ActionSyntax {
               TargetSyntax.TARGET.map(StepAction.RestartServer::new),
               "Restarts PostgreSQL through the agent, as `patronictl restart`."),
           verb(
+              "rolling-restart",
+              Form.of("`rolling-restart`").map(_ -> new StepAction.RollingRestart()),
+              "Restarts all members one after the other, as their operator does it."),
+          verb(
               "schedule",
               schedule(),
               "Schedules a switchover or a restart, as `patronictl` does with `--scheduled`."),

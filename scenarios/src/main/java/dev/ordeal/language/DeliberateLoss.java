@@ -18,9 +18,13 @@ public final class DeliberateLoss {
           Target.RoleWord.SYNCHRONOUS_STANDBY,
           Target.RoleWord.ASYNCHRONOUS_STANDBY);
 
-  /** The agents repair these by themselves. */
-  private static final Set<DrillFault> MOMENTARY =
-      EnumSet.of(DrillFault.KILL_SERVER, DrillFault.SWITCHOVER);
+  /** The agents repair these by themselves, or they keep no replica behind. */
+  private static final Set<DrillFault> HARMLESS_AFTERWARDS =
+      EnumSet.of(
+          DrillFault.KILL_SERVER,
+          DrillFault.SWITCHOVER,
+          DrillFault.ROLLING_RESTART,
+          DrillFault.STOP_OPERATOR);
 
   private DeliberateLoss() {}
 
@@ -55,7 +59,7 @@ public final class DeliberateLoss {
       if (fault.isPresent() && inForce.isPresent()) {
         return true;
       }
-      if (fault.filter(kind -> !MOMENTARY.contains(kind)).isPresent()) {
+      if (fault.filter(kind -> !HARMLESS_AFTERWARDS.contains(kind)).isPresent()) {
         inForce = Optional.of(step);
         age = Duration.ZERO;
       }

@@ -27,7 +27,9 @@ public final class DrillSteps {
           .ifPresent(fault ->
               all.addAll(
                   Collections.nCopies(
-                      fault == DrillFault.SWITCHOVER || fault == DrillFault.CUT_REPLICATION
+                      fault.isOperation()
+                              || fault == DrillFault.CUT_REPLICATION
+                              || fault == DrillFault.STOP_OPERATOR
                           ? 1
                           : Math.min(
                               scenario.plan().nodes().size(),
@@ -44,7 +46,7 @@ public final class DrillSteps {
   /** Reports a step that is refused, and returns whether it is. */
   static boolean refuses(Step step, EnvironmentKind.AllowedFaults allowed, Problems problems) {
     StepAction action = step.action();
-    Optional<DrillFault> fault = fault(action);
+    Optional<DrillFault> fault = fault(action).filter(allowed.possible()::contains);
     if (fault.equals(Optional.of(DrillFault.ISOLATE)) && allowed.routesToMember()) {
       problems.add(
           step.position(),
@@ -72,6 +74,8 @@ public final class DrillSteps {
   static Optional<DrillFault> fault(StepAction action) {
     return switch (action) {
       case StepAction.Switchover _ -> Optional.of(DrillFault.SWITCHOVER);
+      case StepAction.RollingRestart _ -> Optional.of(DrillFault.ROLLING_RESTART);
+      case StepAction.OnKeys step -> DrillPermission.of(step.fault());
       case StepAction.OnNodes step -> DrillPermission.of(step.fault().apply(ANY));
       case StepAction.OnComponents step ->
           switch (step.part()) {

@@ -6,10 +6,12 @@ import dev.ordeal.environment.fault.BrokenDisk;
 import dev.ordeal.environment.fault.ChangeAddress;
 import dev.ordeal.environment.fault.ConfigureAgent;
 import dev.ordeal.environment.fault.Cut;
+import dev.ordeal.environment.fault.CutApi;
 import dev.ordeal.environment.fault.CutArchive;
 import dev.ordeal.environment.fault.CutDns;
 import dev.ordeal.environment.fault.DeleteKeys;
 import dev.ordeal.environment.fault.DisturbCalls;
+import dev.ordeal.environment.fault.Drain;
 import dev.ordeal.environment.fault.ExpireCertificate;
 import dev.ordeal.environment.fault.Fault;
 import dev.ordeal.environment.fault.FaultType;
@@ -31,6 +33,7 @@ import dev.ordeal.environment.fault.Slice;
 import dev.ordeal.environment.fault.Slow;
 import dev.ordeal.environment.fault.SlowArchive;
 import dev.ordeal.environment.fault.Stop;
+import dev.ordeal.environment.fault.StopOperator;
 import dev.ordeal.environment.fault.StoreSnapshot;
 import dev.ordeal.environment.fault.Throttle;
 import dev.ordeal.environment.fault.Wipe;
@@ -246,6 +249,11 @@ final class FaultSyntax {
                   new ForeignReceiver(node, values.need(RECEIVER_NAME), values.need(RECEIVER_KIND)),
               RECEIVER_NAME,
               RECEIVER_KIND);
+      case DRAIN -> onNodes(type, Drain::new);
+      case CUT_API -> onNodes(type, CutApi::new);
+      case STOP_OPERATOR ->
+          Form.of("`" + type.yamlName() + "`")
+              .map(_ -> new StepAction.OnKeys(type, new StopOperator()));
       case CUT_DNS -> onNodes(type, CutDns::new);
       case ROTATE_CERTIFICATE ->
           TargetSyntax.TARGET.map(target -> onMembers(type, target, RotateCertificate::new));

@@ -124,6 +124,7 @@ public record Need(Position place, String word, Capability capability, String no
       case StepAction.Injection fault -> fault.type().need();
       case StepAction.RunCommand command -> command.type().need();
       case StepAction.Switchover _ -> Capability.SWITCHOVER;
+      case StepAction.RollingRestart _ -> Capability.KUBERNETES;
       case StepAction.ReplaceAgent _ -> Capability.BOTH_AGENTS;
       case StepAction.Failover _,
           StepAction.Reconfigure _,

@@ -7,6 +7,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.evidence.Sensor;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * promises.
  *
  * @param text the unchanged text of the file, for the run folder
+ * @param root the document that was read, in which other files may have replaced some keys
  * @param about a description of the case and what it shows; may be empty
  * @param incident a link to the source of the case; empty if none is given
  * @param basedOn the environment as given in the file: its name or the path of its file
@@ -38,6 +40,7 @@ import java.util.stream.Stream;
 public record Scenario(
     Position position,
     String text,
+    LocatedNode root,
     String title,
     String about,
     Optional<String> incident,
@@ -69,6 +72,7 @@ public record Scenario(
     return new Scenario(
         position,
         text,
+        root,
         title,
         about,
         incident,
@@ -98,6 +102,7 @@ public record Scenario(
     return new Scenario(
         position,
         text,
+        root,
         title,
         about,
         incident,

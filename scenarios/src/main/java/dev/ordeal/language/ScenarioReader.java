@@ -209,6 +209,7 @@ public final class ScenarioReader {
     return new Scenario(
         values.position(),
         text,
+        values.mapping(),
         values.need(SCENARIO),
         values.get(ABOUT, ""),
         values.get(INCIDENT),

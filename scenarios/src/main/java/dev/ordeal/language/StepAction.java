@@ -62,7 +62,7 @@ public sealed interface StepAction {
   record OnFlows(FaultType type, Links links, Function<List<Cut.Flow>, Fault> fault)
       implements Injection {}
 
-  /** A fault in the store, without a member as its target. */
+  /** A fault without a member as its target, such as one in the store. */
   record OnKeys(FaultType type, Fault fault) implements Injection {}
 
   /** Ends the faults at the target that {@code by} ends. */
@@ -80,6 +80,8 @@ public sealed interface StepAction {
   sealed interface Request extends StepAction {}
 
   record Switchover(Optional<Target> to) implements Request {}
+
+  record RollingRestart() implements Request {}
 
   record Failover(Target to) implements Request {}
 

@@ -32,6 +32,11 @@ public final class OrdealVersion {
     return TEXT;
   }
 
+  /** {@code 1.0.0}. */
+  public static String release() {
+    return TEXT.replaceFirst(",.*", "");
+  }
+
   static SortedMap<String, String> asEntry() {
     var versions = new TreeMap<String, String>();
     versions.put(NAME, TEXT);

@@ -1,12 +1,15 @@
 package dev.ordeal.trials;
 
 import dev.ordeal.checks.Check;
+import dev.ordeal.engine.EventBroadcast;
 import dev.ordeal.engine.Judgement;
 import dev.ordeal.engine.ScenarioEngine;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.KeptPasswords;
+import dev.ordeal.environment.plan.YamlRewriter;
 import dev.ordeal.environment.running.ApplicationCalls;
 import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.RemoteEnvironment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
@@ -33,6 +36,7 @@ public final class Trial {
   private final RunDescription description;
   private final RunWriter writer;
   private final GuardedRecorder recorder;
+  private final List<Consumer<Event>> listeners;
   private final ScenarioEngine engine;
 
   /**
@@ -54,6 +58,7 @@ public final class Trial {
     this.file = file;
     this.environment = environment;
     this.folder = folder;
+    this.listeners = listeners;
     description = RunDescriptions.of(scenario, file, seed, world);
     writer =
         RunWriter.open(folder, description, ScenarioSecrets.removedFrom(scenario.text()), world);
@@ -74,18 +79,24 @@ public final class Trial {
    * original.
    */
   private void keepEnvironmentFile() {
-    EnvironmentLibrary.besideFile(file)
-        .sourceWithSettings(scenario.basedOn(), scenario.plan())
-        .map(KeptPasswords::removedFrom)
+    environmentText()
         .ifPresent(text -> {
           Path kept = KeptEnvironment.file(folder, description);
           TextFiles.save(kept, text);
         });
   }
 
+  private Optional<String> environmentText() {
+    return EnvironmentLibrary.besideFile(file)
+        .sourceWithSettings(scenario.basedOn(), scenario.plan())
+        .map(KeptPasswords::removedFrom);
+  }
+
   /** Aborts the trial at its next pause. May be called from any thread. */
   public void interrupt(String reason) {
-    engine.interrupt(reason);
+    environment
+        .remote()
+        .ifPresentOrElse(remote -> remote.interrupt(reason), () -> engine.interrupt(reason));
   }
 
   /** Runs the scenario, judges the recorded evidence and writes the page of the run. */
@@ -97,8 +108,24 @@ public final class Trial {
   /** Runs the scenario. Afterwards the environment is no longer needed. */
   void record(ScenarioEngine.Preparation preparation) {
     try (writer) {
-      recorder.during(() -> engine.run(describing(preparation)));
+      recorder.during(() ->
+          environment
+              .remote()
+              .ifPresentOrElse(this::runRemotely, () -> engine.run(describing(preparation))));
     }
+  }
+
+  private void runRemotely(RemoteEnvironment remote) {
+    RemoteRun.run(
+        remote,
+        new RemoteEnvironment.Order(
+            YamlRewriter.write("", scenario.root(), (_, value) -> value.text()),
+            environmentText().orElseThrow(),
+            description.seed(),
+            scenario.offset(),
+            OrdealVersion.release()),
+        new EventBroadcast(recorder, listeners),
+        () -> writer.describe(RunDescriptions.completed(description, environment)));
   }
 
   /** Judges the recorded evidence and writes the page of the run. */

@@ -96,6 +96,8 @@ final class NotableEvents {
                           .map("command ended with status %d"::formatted)
                           .orElse("command did not finish"),
                       command.output().strip()));
+      case Event.KubernetesChange change ->
+          of(event, "kubernetes", change.object() + ": " + change.words());
       case Event.Note note -> of(event, "run", note.words());
       case Event.RunEnded ended ->
           of(event, "run", ended.completed() ? "run finished" : "aborted: " + ended.reason());

@@ -109,6 +109,7 @@ public record Situation(
   /** The failures whose worst case exceeds the RTO. That of a host is at least that of a node. */
   public List<StandardFailure> slowFailures() {
     return Stream.of(StandardFailure.values())
+        .filter(failure -> failure.existsIn(plan()))
         .filter(failure ->
             worstCase(failure == StandardFailure.HOST_LOSS ? StandardFailure.POWER_LOSS : failure)
                 .filter(objective::isExceededBy)

@@ -117,7 +117,7 @@ public record FailureScenarios(
   /** After this time writes are taken not to resume. Other agents do not tell their timings. */
   private double patience() {
     return plan.agent().kind() == AgentPlan.Kind.OTHER
-        ? Math.max(120, objective.rto().orElse(0.0))
+        ? Math.max(plan.offers(Capability.KUBERNETES) ? 240 : 120, objective.rto().orElse(0.0))
         : timings.failover() + timings.retryTimeout() + ALLOWANCE;
   }
 
@@ -166,6 +166,10 @@ public record FailureScenarios(
           case LAGGING_REPLICATION -> objective.lag() + failover;
           case ISOLATED_PRIMARY -> failover + 5;
           case STORE_OUTAGE, LONG_REPLICA_OUTAGE -> timings.ttl() + cycle;
+          case OPERATOR_ABSENT -> 30 + failover;
+          case API_OUTAGE -> timings.ttl() + 2 * cycle + 5;
+          case POD_DELETED, POD_KILLED, NODE_DRAINED, REPLICA_KILLED -> 10 + cycle;
+          case ROLLING_RESTART -> 20.0 * plan.nodes().size();
           case FULL_DISK, LONE_PRIMARY -> patience();
           case IDLE_SESSIONS -> 2 * idleTime();
           case PROXY_LOSS, REPLICA_LOSS -> expected.isEmpty() ? 5 : failover;
@@ -176,7 +180,8 @@ public record FailureScenarios(
   }
 
   private double settle() {
-    return 90 + 3 * timings.loopWait();
+    // A kubelet delays the restart of a container that has failed before.
+    return (plan.offers(Capability.KUBERNETES) ? 360 : 90) + 3 * timings.loopWait();
   }
 
   public static String time(double seconds) {

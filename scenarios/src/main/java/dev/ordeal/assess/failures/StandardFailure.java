@@ -1,8 +1,12 @@
 package dev.ordeal.assess.failures;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.yaml.Scalars;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The failures to which {@code assess} subjects a cluster, the most telling first. Each has a
@@ -24,7 +28,18 @@ public enum StandardFailure {
   LONE_PRIMARY("the primary loses its standbys, fails, and is replaced by hand"),
   LONG_REPLICA_OUTAGE("a replica is down for 224 MB of WAL"),
   IDLE_SESSIONS("sessions are idle"),
-  FAILED_CHECK("one health check of the primary fails");
+  FAILED_CHECK("one health check of the primary fails"),
+  POD_DELETED("the pod of the primary is deleted"),
+  POD_KILLED("all processes of the primary's pod are killed"),
+  NODE_DRAINED("the node of the primary is drained"),
+  API_OUTAGE("the primary cannot reach the API server"),
+  REPLICA_KILLED("all processes of a replica's pod are killed"),
+  OPERATOR_ABSENT("the primary is cut off while the operator is stopped"),
+  ROLLING_RESTART("all pods are restarted");
+
+  /** Those that exist both on Kubernetes and elsewhere. */
+  private static final Set<StandardFailure> EVERYWHERE =
+      EnumSet.of(POWER_LOSS, ISOLATED_PRIMARY, NETWORK_BLIP, SERVER_CRASH, SWITCHOVER);
 
   private final String title;
 
@@ -46,7 +61,16 @@ public enum StandardFailure {
    * Whether it serves to test one rule, and so runs only if that predicts a harm, or on request.
    */
   public boolean isTargeted() {
-    return compareTo(LONE_PRIMARY) >= 0;
+    return compareTo(LONE_PRIMARY) >= 0 && !needsKubernetes();
+  }
+
+  private boolean needsKubernetes() {
+    return compareTo(POD_DELETED) >= 0;
+  }
+
+  /** Whether it has a meaning for that kind of cluster; otherwise it is not mentioned. */
+  public boolean existsIn(EnvironmentPlan plan) {
+    return EVERYWHERE.contains(this) || needsKubernetes() == plan.offers(Capability.KUBERNETES);
   }
 
   /** Whether it shows if sessions survive. */

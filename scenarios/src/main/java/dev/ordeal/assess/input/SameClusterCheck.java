@@ -54,6 +54,7 @@ public final class SameClusterCheck {
           one.kind() == Kind.PATRONI ? other : one,
           problems);
     } else if (kinds.contains(Kind.ENVIRONMENT)
+        || kinds.contains(Kind.MANIFEST)
         || kinds.contains(Kind.COMPOSE) == (kinds.size() == 2)) {
       problems.add(
           other.position(""),

@@ -145,8 +145,9 @@ public record Subject(
   public Optional<String> ownName() {
     boolean isAdopted = plan.kind().mainProjectFile().isPresent() && environment.endsWith(FILE);
     return files.stream()
-        .filter(file -> file.kind() == Kind.PATRONI)
-        .map(file -> file.json("scope").asString(""))
+        .filter(file -> file.kind() == Kind.PATRONI || file.kind() == Kind.MANIFEST)
+        .map(
+            file -> file.json(file.kind() == Kind.PATRONI ? "scope" : "metadata.name").asString(""))
         .filter(scope -> !scope.isBlank())
         .findFirst()
         .or(() -> Optional.of(plan.name()).filter(_ -> !isDerived() && !isAdopted));

@@ -43,7 +43,9 @@ public record UserFile(
     DYNAMIC,
     HAPROXY,
     COMPOSE,
-    ENVIRONMENT
+    ENVIRONMENT,
+    /** A {@code Cluster} of CloudNativePG. */
+    MANIFEST
   }
 
   public UserFile(Path path, String text, Kind kind) {
@@ -64,7 +66,12 @@ public record UserFile(
     }
     return TextFile.read(path, problems)
         .flatMap(text ->
-            kind(path.toString(), text, problems).map(kind -> new UserFile(path, text, kind)));
+            kind(path.toString(), text, problems)
+                .map(kind ->
+                    new UserFile(
+                        path,
+                        kind == Kind.MANIFEST ? ClusterManifest.in(text).getFirst() : text,
+                        kind)));
   }
 
   private static Optional<Kind> kind(String file, String text, Problems problems) {
@@ -86,6 +93,14 @@ public record UserFile(
             "use the rendered file from one of your servers");
       }
     }
+    List<String> manifests = ClusterManifest.in(text);
+    if (manifests.size() > 1) {
+      return problems.none(
+          new Position(file, 1, 1), "this file has several clusters", "assess one at a time");
+    }
+    if (!manifests.isEmpty()) {
+      return PatroniYaml.read(file, manifests.getFirst(), problems).map(_ -> Kind.MANIFEST);
+    }
     Optional<PatroniFile> patroni = root.flatMap(PatroniFile::of);
     if (patroni.isPresent() && syntax.isEmpty()) {
       return Optional.of(patroni.get().isLocal() ? Kind.PATRONI : Kind.DYNAMIC);
@@ -98,8 +113,8 @@ public record UserFile(
         ? problems.none(
             new Position(file, 1, 1),
             "could not recognize this file",
-            "use patroni.yml, the output of `patronictl show-config`, haproxy.cfg, a Compose file"
-                + " or an environment file")
+            "use patroni.yml, the output of `patronictl show-config`, haproxy.cfg, a Compose file,"
+                + " the manifest of a CloudNativePG cluster, or an environment file")
         : Optional.empty();
   }
 

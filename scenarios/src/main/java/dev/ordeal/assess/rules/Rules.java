@@ -1,17 +1,32 @@
 package dev.ordeal.assess.rules;
 
 import dev.ordeal.assess.advice.AdviceRule;
+import dev.ordeal.assess.advice.Situation;
+import dev.ordeal.promises.Capability;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The catalogue of rules, which serves both the review and the runs. */
 public final class Rules {
   private Rules() {}
 
-  /**
-   * In the order in which their advice is applied. Each rule advises for the cluster as the earlier
-   * ones leave it, so the times come after all that they depend on.
-   */
+  /** Every rule, in the order in which their advice is applied. */
   public static List<AdviceRule> all() {
+    return Stream.concat(forAgents().stream(), ManifestRule.all().stream()).toList();
+  }
+
+  /** Those that concern a cluster. On Kubernetes, only CloudNativePG is not Patroni. */
+  public static List<AdviceRule> of(Situation situation) {
+    return situation.has(Capability.KUBERNETES) && !situation.isConfigurable()
+        ? ManifestRule.all()
+        : forAgents();
+  }
+
+  /**
+   * Each rule advises for the cluster as the earlier ones leave it, so the times come after all
+   * that they depend on.
+   */
+  private static List<AdviceRule> forAgents() {
     return List.of(
         new MisspeltKey(),
         new MisplacedKey(),

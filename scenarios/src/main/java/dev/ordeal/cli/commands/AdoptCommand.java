@@ -14,8 +14,6 @@ import dev.ordeal.environment.compose.ComposeProject;
 import dev.ordeal.environment.plan.ComposePlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.EnvironmentReader;
-import dev.ordeal.live.existing.ClusterDescription;
-import dev.ordeal.live.existing.PatroniApi;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.trials.ShellCommand;
@@ -35,8 +33,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -58,7 +58,7 @@ public final class AdoptCommand extends Subcommand {
       description =
           "Compose files, as with -f. A folder (default: the current one) or its default file"
               + " stands for the files that `docker compose up` reads there. Or the URL of one"
-              + " Patroni, such as http://db1:8008.")
+              + " Patroni, such as http://db1:8008. Or kubernetes:[CONTEXT/]NAMESPACE/NAME.")
   private List<Path> files = List.of(Path.of("."));
 
   @Option(
@@ -91,21 +91,15 @@ public final class AdoptCommand extends Subcommand {
           "Starts a copy, records what it observes, and removes it. Completes an existing draft.")
   private boolean start;
 
-  @Option(
-      names = "--writes",
-      paramLabel = "URL",
-      description =
-          "For a cluster that already runs: the clients' URL (default: the list of its nodes).")
-  private @Nullable String writes;
+  @Mixin private RunningAdoption running = new RunningAdoption();
 
   @Override
   ExitCode run() throws IOException {
-    if (files.size() == 1 && files.getFirst().toString().matches("https?:/.*")) {
-      return adoptRunningCluster(new PatroniApi(files.getFirst().toString()));
-    }
-    if (writes != null) {
-      throw invalidInput(
-          "--writes is only for a cluster that already runs; give the URL of Patroni");
+    String first = files.getFirst().toString();
+    running.check(first, errors);
+    requireValidInput();
+    if (files.size() == 1 && RunningAdoption.isMeant(first)) {
+      return adoptRunningCluster(first);
     }
     Path target = target();
     ComposeProject project = project(absolute(files));
@@ -268,7 +262,7 @@ public final class AdoptCommand extends Subcommand {
         EnvironmentReader.nameOf(target), target.toString(), text, problems);
   }
 
-  private ExitCode adoptRunningCluster(PatroniApi api) throws IOException {
+  private ExitCode adoptRunningCluster(String argument) throws IOException {
     Path target = into == null ? Path.of(USUAL_NAME) : into;
     if (Files.exists(target) && !force) {
       throw invalidInput(
@@ -281,8 +275,8 @@ public final class AdoptCommand extends Subcommand {
       throw invalidInput(
           "--into: could not write " + target + "; name a file in a folder that exists");
     }
-    var cluster = ClusterDescription.of(api);
-    String text = cluster.forDrills(Optional.ofNullable(writes));
+    RunningAdoption.Described cluster = running.describe(argument);
+    String text = cluster.text();
     var problems = new Problems();
     if (read(target, text, problems).isEmpty()) {
       Problem first = problems.inOrder().getFirst();
@@ -290,13 +284,13 @@ public final class AdoptCommand extends Subcommand {
           "could not describe the cluster: " + first.message() + "; " + first.hint());
     }
     out().println(text);
-    cluster.notes().forEach(note -> out().println("note: " + note));
-    cluster.warningForDrills().ifPresent(warning -> out().println("warning: " + warning));
+    cluster.remarks().forEach(out()::println);
+    out().println("Wrote " + AtomicFile.save(target, text) + cluster.advice());
     out()
         .println(
-            "Wrote %s, with every fault switched off. Check `writes`, allow some faults, and see the plan:"
-                .formatted(AtomicFile.save(target, text)));
-    out().println(ShellCommand.of("assess", target.toString(), "--quick"));
+            ShellCommand.of(
+                Stream.concat(Stream.of("assess", target.toString()), cluster.options().stream())
+                    .toArray(String[]::new)));
     return ExitCode.HELD;
   }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.assess.Assessor;
 import dev.ordeal.assess.Regressions;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.input.ClusterFacts;
+import dev.ordeal.assess.input.ClusterManifest;
 import dev.ordeal.assess.input.ReportedCluster;
 import dev.ordeal.assess.input.SameClusterCheck;
 import dev.ordeal.assess.input.Subject;
@@ -68,7 +69,8 @@ public final class AssessCommand extends Subcommand {
       paramLabel = "FILE",
       description =
           "patroni.yml, the output of `patronictl show-config` or the URL of Patroni, and"
-              + " haproxy.cfg; or a Compose project; or an environment file.")
+              + " haproxy.cfg; or a Compose project; or an environment file; or with --plan, the"
+              + " manifest of a CloudNativePG cluster.")
   private List<Path> paths = List.of();
 
   @Mixin private AssessOptions options = new AssessOptions();
@@ -285,6 +287,14 @@ public final class AssessCommand extends Subcommand {
       case PATRONI, DYNAMIC, HAPROXY ->
           Subject.ofConfiguration(files, input.stated(), folder, problems);
       case ENVIRONMENT -> Subject.ofEnvironment(files.getFirst(), input.stated(), problems);
+      case MANIFEST -> {
+        if (!options.isReview()) {
+          throw invalidInput(
+              paths.getFirst()
+                  + ": a manifest can only be reviewed; add --plan, or drill the running cluster after `ordeal adopt kubernetes:NAMESPACE/NAME`");
+        }
+        yield ClusterManifest.subject(files.getFirst(), folder, problems);
+      }
       case COMPOSE ->
           Subject.ofEnvironment(
               adopt(folder.toAbsolutePath().normalize(), problems), input.stated(), problems);

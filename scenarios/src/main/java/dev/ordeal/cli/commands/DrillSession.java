@@ -22,7 +22,6 @@ import dev.ordeal.trials.OrdealVersion;
 import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.TrialSet;
 import dev.ordeal.world.AtomicFile;
-import dev.ordeal.yaml.Quantity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -170,18 +169,16 @@ final class DrillSession implements AutoCloseable {
                                 || step.action() instanceof StepAction.Request)
                         .map(Step::text)
                         .collect(Collectors.joining(", then ")))));
+    target.additions().forEach(out::println);
     out.println("Risks, also for your own clients and data:");
     faults.stream()
         .distinct()
         .forEach(fault ->
             out.printf(
-                "  %d x %s: %s%s%n",
+                "  %d x %s: %s%n",
                 (long) Collections.frequency(faults, fault) * count,
                 fault.word(),
-                fault.risk(),
-                List.of(DrillFault.SWITCHOVER, DrillFault.KILL_SERVER).contains(fault)
-                    ? ""
-                    : " (ends after " + Quantity.text(target.deadline()) + " at the latest)"));
+                target.risk(fault)));
     out.flush();
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.cli.options.KubernetesOptions;
 import dev.ordeal.cli.options.ResultFiles;
 import dev.ordeal.cli.options.RunsOption;
 import dev.ordeal.cli.options.Seeds;
@@ -8,6 +9,7 @@ import dev.ordeal.cli.output.VerdictPrinter;
 import dev.ordeal.cli.results.RunResult;
 import dev.ordeal.cli.results.VerdictJson;
 import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.drill.Drill;
 import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.evidence.RunFolder;
@@ -16,12 +18,16 @@ import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.live.existing.ClusterDescription;
 import dev.ordeal.live.existing.ExistingEnvironment;
 import dev.ordeal.live.existing.PatroniApi;
+import dev.ordeal.live.kubernetes.ClusterAddress;
+import dev.ordeal.live.kubernetes.ClusterDiscovery;
+import dev.ordeal.live.kubernetes.PodObservation;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.Terminal;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.trials.Folders;
 import dev.ordeal.trials.JavaErrors;
+import dev.ordeal.trials.ShellCommand;
 import dev.ordeal.trials.Trial;
 import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.World;
@@ -33,11 +39,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the judged clients against any PostgreSQL while the operator causes a failover. */
 @Command(
@@ -54,7 +62,8 @@ public final class ObserveCommand extends Subcommand {
       arity = "0..1",
       paramLabel = "URL",
       description =
-          "The clients' libpq or JDBC URL. PGHOST, PGPASSWORD, ~/.pgpass and the like apply.")
+          "The clients' libpq or JDBC URL; PGHOST, PGPASSWORD, ~/.pgpass and the like apply."
+              + " Or a cluster on Kubernetes, as kubernetes:[CONTEXT/]NAMESPACE/NAME.")
   private String url = "";
 
   @Option(
@@ -79,48 +88,95 @@ public final class ObserveCommand extends Subcommand {
   @Option(names = "--rto", paramLabel = "TIME", description = "Fails if writes are out for longer.")
   private @Nullable String rto;
 
+  @Mixin private KubernetesOptions kubernetes = new KubernetesOptions();
+
   @Mixin private RunsOption runs = new RunsOption();
   @Mixin private ResultFiles resultFiles = new ResultFiles();
 
   @Override
   ExitCode run() throws IOException {
+    checkTime("--for", time);
+    Optional.ofNullable(rto).ifPresent(text -> checkTime("--rto", text));
+    runs.check(errors);
+    errors.addAll(resultFiles.problems());
+    return ClusterAddress.isMeant(url) ? observePods() : observeHosts();
+  }
+
+  private ExitCode observePods() throws IOException {
+    if (patroni != null || !nodes.isEmpty()) {
+      errors.add("--node, --patroni: Kubernetes tells the nodes; remove the option");
+    }
+    requireValidInput();
+    ClusterDiscovery cluster = kubernetes.discover(url);
+    try (var scratch = new ScratchFolder()) {
+      Path file = files(scratch, cluster.forObservation(), cluster.address().text(), true);
+      Scenario scenario = read(file);
+      try (Drill observation = PodObservation.begin(cluster, this::note)) {
+        return observe(
+            scenario,
+            file,
+            world -> observation.environment(scenario.plan(), world).orElseThrow(),
+            _ ->
+                observation
+                    .stopReason()
+                    .map(reason -> reason + "; run " + ShellCommand.of("undo", url)));
+      }
+    }
+  }
+
+  private ExitCode observeHosts() throws IOException {
+    kubernetes.requireAbsent(errors);
     DatabaseUrl writes = parse("URL", url);
     List<String> servers =
         nodes.stream()
             .flatMap(node -> parse("--node", "postgresql://" + node).hosts().stream())
             .distinct()
             .toList();
-    checkTime("--for", time);
-    Optional.ofNullable(rto).ifPresent(text -> checkTime("--rto", text));
     if (patroni != null && !servers.isEmpty()) {
       errors.add("--node: --patroni already tells the nodes; use only one of them");
     }
-    runs.check(errors);
-    errors.addAll(resultFiles.problems());
     requireValidInput();
     var cluster =
         patroni == null
             ? ClusterDescription.ofServers(servers)
             : ClusterDescription.of(new PatroniApi(patroni)).requireResolvedServers();
-    cluster
-        .notes()
-        .forEach(note -> resultFiles.textOut(spec.commandLine()).println("note: " + note));
+    cluster.notes().forEach(this::note);
     try (var scratch = new ScratchFolder()) {
-      AtomicFile.save(scratch.path().resolve("observed.yaml"), cluster.forObservation(writes));
       Path file =
-          AtomicFile.save(
-              scratch.path().resolve("observation.yaml"),
-              scenario(writes, !cluster.members().isEmpty()));
-      var problems = new Problems();
+          files(
+              scratch,
+              cluster.forObservation(writes),
+              String.join(", ", writes.hosts()),
+              !cluster.members().isEmpty());
+      Scenario scenario = read(file);
       return observe(
-          ScenarioReader.read(file, problems)
-              .orElseThrow(() ->
-                  invalidInput(
-                      "could not use the addresses of the nodes: "
-                          + problems.inOrder().getFirst().hint())),
+          scenario,
           file,
-          writes);
+          world -> ExistingEnvironment.observed(scenario.plan(), world, writes),
+          ExistingEnvironment::leftover);
     }
+  }
+
+  private void note(String text) {
+    resultFiles.textOut(spec.commandLine()).println("note: " + text);
+  }
+
+  /** Writes the environment and the scenario, and returns the latter. */
+  private Path files(ScratchFolder scratch, String environment, String subject, boolean hasNodes)
+      throws IOException {
+    AtomicFile.save(scratch.path().resolve("observed.yaml"), environment);
+    return AtomicFile.save(scratch.path().resolve("observation.yaml"), scenario(subject, hasNodes));
+  }
+
+  private Scenario read(Path file) {
+    var problems = new Problems();
+    return ScenarioReader.read(file, problems)
+        .orElseThrow(() ->
+            invalidInput(
+                (ClusterAddress.isMeant(url)
+                        ? "could not use the names of the options and pods: "
+                        : "could not use the addresses of the nodes: ")
+                    + problems.inOrder().getFirst().hint()));
   }
 
   private DatabaseUrl parse(String what, String text) {
@@ -146,9 +202,9 @@ public final class ObserveCommand extends Subcommand {
     }
   }
 
-  private String scenario(DatabaseUrl writes, boolean hasNodes) {
+  private String scenario(String subject, boolean hasNodes) {
     return """
-    scenario: "observation of %s"
+    scenario: %s
     environment: observed
     workload: { writes: 50/s }
     warm-up: 1s
@@ -158,19 +214,27 @@ public final class ObserveCommand extends Subcommand {
     promises:
       acknowledged-writes-lost: { exactly: 0 }
     """
-            .formatted(String.join(", ", writes.hosts()), time)
+            .formatted(JsonMapper.shared().writeValueAsString("observation of " + subject), time)
         + (rto == null ? "" : "  writes-out: { at-most: " + rto + " }\n")
         + (hasNodes
             ? "  leaders-at-once: { at-most: 1 }\n  writes-misrouted: { at-most: 0 }\n"
             : "");
   }
 
-  private ExitCode observe(Scenario scenario, Path file, DatabaseUrl writes) throws IOException {
+  /**
+   * @param leftover what the user has to remove, once the environment is closed
+   */
+  private <E extends Environment> ExitCode observe(
+      Scenario scenario,
+      Path file,
+      Function<World, E> create,
+      Function<E, Optional<String>> leftover)
+      throws IOException {
     long seed = Seeds.random();
     World world = JavaErrors.ofThisProcess().world(seed);
     PrintWriter text = resultFiles.textOut(spec.commandLine());
     Path folder = runs.newFolder("observation", seed);
-    var environment = ExistingEnvironment.observed(scenario.plan(), world, writes);
+    E environment = create.apply(world);
     var trial =
         new Trial(
             scenario,
@@ -188,7 +252,7 @@ public final class ObserveCommand extends Subcommand {
           .print(result.judgement(), result.evidence(), result.safety());
       text.println("page: " + folder.resolve(RunFolder.PAGE));
       environment.close();
-      environment.leftover().ifPresent(line -> text.println("warning: " + line));
+      leftover.apply(environment).ifPresent(line -> text.println("warning: " + line));
       text.flush();
       if (resultFiles.isJson()) {
         out()

@@ -1,13 +1,17 @@
 package dev.ordeal.cli.commands;
 
+import dev.ordeal.environment.drill.Drill;
 import dev.ordeal.environment.drill.DrillTarget;
 import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.live.existing.ObservedTables;
+import dev.ordeal.live.kubernetes.ClusterAddress;
+import dev.ordeal.live.kubernetes.PodObservation;
 import dev.ordeal.terminal.ExitCode;
 import dev.ordeal.terminal.TerminalText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,11 +24,21 @@ import picocli.CommandLine.Parameters;
 public final class UndoCommand extends Subcommand {
   @Parameters(
       paramLabel = "FILE|URL",
-      description = "The environment file of the drill, or the URL that was observed.")
+      description =
+          "The environment file of the drill, or the URL or Kubernetes cluster that was observed.")
   private String target = "";
 
   @Override
   ExitCode run() throws IOException {
+    if (ClusterAddress.isMeant(target)) {
+      Optional<Drill> observations = PodObservation.recorded(ClusterAddress.parse(target));
+      if (observations.isEmpty()) {
+        throw invalidInput(
+            TerminalText.line(target)
+                + ": no observation of it is recorded for this user; for a drill, name its environment file");
+      }
+      return undo(observations.get());
+    }
     return target.matches("(?s).*(://|=).*") && !Files.exists(Path.of(target))
         ? report(undoObservations())
         : undoDrill(Path.of(target));
@@ -47,7 +61,11 @@ public final class UndoCommand extends Subcommand {
               .formatted(cluster.name()));
       return ExitCode.INCONCLUSIVE;
     }
-    try (var drill = cluster.lock()) {
+    return undo(cluster.lock());
+  }
+
+  private ExitCode undo(Drill drill) throws IOException {
+    try (drill) {
       drill.undoAll(this::print);
       drill.outputOfFailures().forEach(this::print);
       return report(drill.left().isEmpty());

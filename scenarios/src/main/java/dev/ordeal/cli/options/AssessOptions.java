@@ -63,6 +63,10 @@ public final class AssessOptions {
   @Option(names = "--seed", paramLabel = "N", description = "First random seed (default: random).")
   private @Nullable Long seed;
 
+  public boolean isReview() {
+    return plan;
+  }
+
   public boolean usesContainers() {
     return !plan && world.equals(TrialOptions.CONTAINERS);
   }

@@ -82,6 +82,7 @@ record SimulatedFaults(Supplier<SimulatedCluster> running) implements Faults {
       case SlowArchive slow -> SettingFaults.slowArchive(cluster, slow);
       case DisturbCalls calls -> SettingFaults.disturbCalls(cluster, calls);
       case ForeignReceiver receiver -> SettingFaults.foreignReceiver(cluster, receiver);
+      case Fault.OnKubernetes _ -> throw new FaultUnavailable("Kubernetes cannot be simulated");
       case FillDisk fill -> SettingFaults.fillDisk(cluster, fill);
       case SlowDisk slow -> SettingFaults.slowDisk(cluster, slow);
       case Skew skew -> SettingFaults.skew(cluster, skew);

@@ -90,6 +90,7 @@ public final class ContainerFaults implements Faults {
       case LimitCpu cpu -> limits.apply(cpu);
       case LimitMemory memory -> limits.apply(memory);
       case ForeignReceiver receiver -> ForeignReceiving.apply(context, receiver);
+      case Fault.OnKubernetes _ -> throw new FaultUnavailable("it needs a cluster on Kubernetes");
       case CutDns dns -> DnsFaults.hide(context, dns);
       case ChangeAddress change -> DnsFaults.move(context, change);
       case ConfigureAgent configure -> AgentConfiguring.apply(context, configure);

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -53,7 +52,10 @@ public record ClusterDescription(
                 .orElse("");
     var agents = RunningAgents.of(api, members);
     return new ClusterDescription(
-        members, identity, replication(api) + agents.line() + "\n", agents.notes());
+        members,
+        identity,
+        replication(api.get("/config", "")) + agents.line() + "\n",
+        agents.notes());
   }
 
   static SortedMap<String, Member> members(PatroniApi api) {
@@ -80,8 +82,8 @@ public record ClusterDescription(
     return members;
   }
 
-  private static String replication(PatroniApi api) {
-    JsonNode dynamic = api.get("/config", "");
+  /** The key {@code replication} for a dynamic configuration. */
+  public static String replication(JsonNode dynamic) {
     return "replication: { mode: %s%s }\n"
         .formatted(mode(dynamic), standbys(dynamic) == 0 ? "" : ", standbys: " + standbys(dynamic));
   }
@@ -93,7 +95,7 @@ public record ClusterDescription(
   }
 
   /** How many synchronous ones a dynamic configuration asks for. */
-  static int standbys(JsonNode dynamic) {
+  public static int standbys(JsonNode dynamic) {
     return mode(dynamic).equals(PatroniModes.ASYNCHRONOUS)
         ? 0
         : Math.max(1, dynamic.path("synchronous_node_count").asInt(1));
@@ -146,7 +148,7 @@ public record ClusterDescription(
         + "  # To allow a fault, write `systemd` or `{ run: ..., undo: ... }`; for the switchover,"
         + " `on`.\n"
         + "  faults:\n"
-        + Stream.of(DrillFault.values())
+        + DrillFault.ON_HOSTS.stream()
             .map(fault -> "    %s: off # %s\n".formatted(fault.word(), fault.risk()))
             .collect(Collectors.joining())
         + settings;

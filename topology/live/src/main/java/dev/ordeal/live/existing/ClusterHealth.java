@@ -81,12 +81,8 @@ record ClusterHealth(
   }
 
   /** Empty if the cluster is healthy. */
-  Optional<String> obstacle(DrillCommands commands) {
-    return identify()
-        .or(this::ofUnidentified)
-        .or(this::ofReplication)
-        .or(this::ofAgents)
-        .or(() -> StoreHealth.ofMembers(commands.storeHealth().orElse(List.of())));
+  Optional<String> obstacle() {
+    return identify().or(this::ofUnidentified).or(this::ofReplication).or(this::ofAgents);
   }
 
   /** The message of a drill that does not begin because of an {@link #obstacle}. */

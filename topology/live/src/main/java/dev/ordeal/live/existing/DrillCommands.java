@@ -20,12 +20,9 @@ import java.util.Optional;
 record DrillCommands(
     Path file,
     Map<String, String> hosts,
-    Map<DrillFault, Scripts> own,
+    Map<DrillFault, LocalCommands.Scripts> own,
     List<String> ssh,
     String unit,
     Duration deadline,
     Duration limit,
-    Optional<List<String>> storeHealth) {
-  /** For {@code sh -c}. */
-  record Scripts(String run, String undo) {}
-}
+    Optional<List<String>> storeHealth) {}

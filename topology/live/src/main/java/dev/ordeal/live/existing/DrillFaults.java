@@ -29,19 +29,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Injects faults and requests switchovers on a user's running cluster, if the user allows them and
+ * Injects faults and requests operations on a user's running cluster, if the user allows them and
  * the cluster is healthy. Nothing else disturbs such a cluster.
  */
 final class DrillFaults implements Faults, Operations {
   private static final Duration PROBE_LIMIT = Duration.ofMillis(500);
 
   private final World world;
-  private final HostDrill drill;
+  private final DrillActions drill;
   private final ClusterHealth health;
   private final Operations agents;
   private int inForce;
 
-  DrillFaults(World world, HostDrill drill, ClusterHealth health, Operations agents) {
+  DrillFaults(World world, DrillActions drill, ClusterHealth health, Operations agents) {
     this.world = world;
     this.drill = drill;
     this.health = health;
@@ -54,7 +54,7 @@ final class DrillFaults implements Faults, Operations {
    */
   private synchronized DrillFault admit(Optional<DrillFault> wanted) throws FaultUnavailable {
     drill.faultRequested();
-    if (wanted.filter(drill.plan.allowed()::contains).isEmpty()) {
+    if (wanted.filter(drill.allowed()::contains).isEmpty()) {
       drill.stop("the environment file does not allow a step");
     }
     if (wanted.equals(Optional.of(DrillFault.ISOLATE)) && health.clientsArriveLikeSensors()) {
@@ -63,7 +63,7 @@ final class DrillFaults implements Faults, Operations {
     }
     if (drill.stopReason().isEmpty() && inForce == 0) {
       try {
-        health.obstacle(drill.commands).ifPresent(drill::stop);
+        drill.obstacle(health::obstacle).ifPresent(drill::stop);
       } catch (UnsupportedProject e) {
         drill.stop(String.valueOf(e.getMessage()));
       }
@@ -83,39 +83,52 @@ final class DrillFaults implements Faults, Operations {
   public Answer perform(Operation operation, Duration limit) {
     try {
       admit(
-          Optional.of(DrillFault.SWITCHOVER)
-              .filter(_ -> operation instanceof Operation.Switchover));
+          switch (operation) {
+            case Operation.Switchover _ -> Optional.of(DrillFault.SWITCHOVER);
+            case Operation.RollingRestart _ -> Optional.of(DrillFault.ROLLING_RESTART);
+            default -> Optional.empty();
+          });
     } catch (FaultUnavailable e) {
       return new Answer.OfCommand(false, String.valueOf(e.getMessage()));
     }
     ended();
     Answer answer = agents.perform(operation, limit);
     if (!answer.accepted()) {
-      drill.stop("the switchover failed: " + answer.describe());
+      drill.stop("the " + operation.yamlName().replace('-', ' ') + " failed: " + answer.describe());
     }
     return answer;
   }
 
   @Override
+  public String means() {
+    return agents.means();
+  }
+
+  @Override
   public AppliedFault apply(Fault fault) throws FaultUnavailable {
     DrillFault kind = admit(DrillPermission.of(fault));
-    List<UndoJournal.Entry> entries = entries(kind, fault);
-    InjectedFault.Check effect = effect(kind, new NodeName(entries.getFirst().member()));
-    boolean isShipped = !drill.commands.own().containsKey(kind);
-    String means = isShipped ? "systemd commands over SSH" : "the environment's command";
-    Moment deadline = world.monotonic().plus(drill.commands.deadline());
-    List<UndoJournal.Entry> begun = new ArrayList<>();
+    List<FaultOrder> orders = orders(kind, fault);
+    InjectedFault.Check ofServers =
+        kind == DrillFault.STOP_OPERATOR
+            ? Optional::empty
+            : effect(kind, new NodeName(orders.getFirst().member()));
+    Moment deadline = world.monotonic().plus(drill.deadline());
+    List<FaultOrder> begun = new ArrayList<>();
+    List<DrillActions.Caused> results = new ArrayList<>();
     try {
-      for (UndoJournal.Entry entry : entries) {
-        begun.add(entry);
-        drill.apply(entry);
+      for (FaultOrder order : orders) {
+        begun.add(order);
+        results.add(drill.apply(order));
       }
     } catch (IOException e) {
       throw new FaultUnavailable(e.getMessage() + "; " + undo(begun).orElse("its undo was run"), e);
     }
-    if (kind == DrillFault.KILL_SERVER) {
-      String repair = undo(entries).orElse("the agent starts the server");
-      return InjectedFault.momentary(world, fault, means, effect, repair);
+    DrillActions.Caused caused = results.getFirst();
+    String means = caused.means();
+    InjectedFault.Check effect = caused.effect().isPresent() ? caused::effect : ofServers;
+    if (caused.repair().isPresent()) {
+      return InjectedFault.momentary(
+          world, fault, means, effect, undo(orders).orElse(caused.repair().get()));
     }
     return InjectedFault.lasting(
         world,
@@ -125,7 +138,7 @@ final class DrillFaults implements Faults, Operations {
         () -> {
           boolean isLate = world.monotonic().isAfter(deadline);
           Optional<String> problem =
-              undo(entries)
+              undo(orders)
                   .or(() ->
                       Optional.of("a timer had undone it at its `deadline` already")
                           .filter(_ -> isLate));
@@ -138,11 +151,11 @@ final class DrillFaults implements Faults, Operations {
   }
 
   /** Tries each one, and returns the first failure. */
-  private Optional<String> undo(List<UndoJournal.Entry> entries) {
+  private Optional<String> undo(List<FaultOrder> orders) {
     List<String> failures = new ArrayList<>();
-    for (UndoJournal.Entry entry : entries) {
+    for (FaultOrder order : orders) {
       try {
-        drill.undo(entry);
+        drill.undo(order);
       } catch (IOException e) {
         failures.add(String.valueOf(e.getMessage()));
       }
@@ -151,7 +164,7 @@ final class DrillFaults implements Faults, Operations {
     return failures.stream().findFirst();
   }
 
-  private List<UndoJournal.Entry> entries(DrillFault kind, Fault fault) {
+  private List<FaultOrder> orders(DrillFault kind, Fault fault) {
     SortedMap<String, List<String>> peers = new TreeMap<>();
     switch (fault) {
       case Cut cut when kind == DrillFault.ISOLATE ->
@@ -172,7 +185,7 @@ final class DrillFaults implements Faults, Operations {
       default -> peers.put(fault.targets().getFirst(), List.of());
     }
     return peers.entrySet().stream()
-        .map(each -> UndoJournal.Entry.of(drill.commands, kind, each.getKey(), each.getValue()))
+        .map(each -> new FaultOrder(kind, each.getKey(), each.getValue()))
         .toList();
   }
 

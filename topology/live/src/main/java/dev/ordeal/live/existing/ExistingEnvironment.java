@@ -30,6 +30,7 @@ import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.live.sessions.JdbcSessions;
 import dev.ordeal.live.sessions.UrlRoute;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -47,6 +48,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +63,8 @@ public final class ExistingEnvironment implements Environment {
 
   private final EnvironmentPlan plan;
   private final World world;
-  private final Optional<HostDrill> drill;
+  private final Optional<DrillActions> drill;
+  private final TableRecord record;
   private final MemberAddresses addresses;
   private final OwnTables tables;
   private final UrlRoute reads;
@@ -71,25 +74,32 @@ public final class ExistingEnvironment implements Environment {
   private volatile @Nullable Started started;
   private final List<String> findings = new ArrayList<>();
   private OwnTables.@Nullable Place place;
-  private volatile Optional<ObservedTables> observed = Optional.empty();
+
+  private Optional<LiveProbes> located = Optional.empty();
   private volatile boolean abandoned;
   private volatile Optional<String> leftover = Optional.empty();
 
   private record Started(ClusterHealth health, Sessions sessions, Optional<DrillFaults> faults) {}
 
-  ExistingEnvironment(
-      EnvironmentPlan plan, World world, Optional<HostDrill> drill, DatabaseUrl writes) {
+  /**
+   * @param cluster with the addresses that its members have now
+   * @param writes with the prefix of the tables
+   * @param drill empty for an observation
+   */
+  public ExistingEnvironment(
+      EnvironmentPlan plan,
+      World world,
+      ExistingPlan cluster,
+      UrlRoute writes,
+      TableRecord record,
+      Optional<DrillActions> drill) {
     this.plan = plan;
     this.world = world;
+    this.record = record;
     this.drill = drill;
-    addresses = new MemberAddresses((ExistingPlan) plan.kind(), LinkList.of(plan));
-    tables = new OwnTables(new UrlRoute(writes, OwnTables.newPrefix(drill.isPresent())));
-    reads =
-        addresses
-            .plan()
-            .reads()
-            .map(url -> new UrlRoute(url, tables.prefix()))
-            .orElse(tables.route());
+    addresses = new MemberAddresses(cluster, LinkList.of(plan));
+    tables = new OwnTables(writes);
+    reads = cluster.reads().map(writes::at).orElse(writes);
     names = new AgentNames(plan, addresses);
   }
 
@@ -98,7 +108,22 @@ public final class ExistingEnvironment implements Environment {
    */
   public static ExistingEnvironment observed(
       EnvironmentPlan plan, World world, DatabaseUrl writes) {
-    return new ExistingEnvironment(plan, world, Optional.empty(), writes);
+    var route = new UrlRoute(writes, OwnTables.newPrefix(false));
+    return new ExistingEnvironment(
+        plan,
+        world,
+        (ExistingPlan) plan.kind(),
+        route,
+        new ObservedTables(route.url()),
+        Optional.empty());
+  }
+
+  /** Looks for a member at another address from now on. */
+  public synchronized void move(NodeName node, ExistingPlan.Member now) {
+    if (!addresses.member(node).equals(now)) {
+      addresses.moved().put(node, now);
+      located.ifPresent(probes -> probes.locate(node));
+    }
   }
 
   @Override
@@ -152,9 +177,9 @@ public final class ExistingEnvironment implements Environment {
         new Started(
             health,
             JdbcSessions.atUrls(route, reads, nodes, addresses, direct),
-            drill.map(each -> new DrillFaults(world, each, health, agents)));
+            drill.map(each -> new DrillFaults(world, each, health, each.operations(agents))));
     if (drill.isPresent()) {
-      awaitHealth(LIMIT);
+      awaitHealth(drill.get().patience());
     } else if (!nodes.isEmpty()) {
       health
           .identify()
@@ -168,19 +193,11 @@ public final class ExistingEnvironment implements Environment {
       identifyAgents(nodes);
     }
     place = tables.place(server.get(1));
-    try {
-      if (drill.isEmpty()) {
-        ObservedTables.undoAll(route.url(), findings::add);
-        observed = Optional.of(new ObservedTables(route.url()));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not record the undo", e);
-    }
     closers.push(this::cleanUp);
     createTables(false);
   }
 
-  private LiveProbes liveProbes(Login direct) {
+  private synchronized LiveProbes liveProbes(Login direct) {
     StoreProbes noMembers = LiveStores.of(plan.store().kind()).probes(plan, addresses);
     var probes =
         new LiveProbes(
@@ -195,6 +212,15 @@ public final class ExistingEnvironment implements Environment {
             _ -> Optional.empty());
     closers.push(noMembers::close);
     closers.push(probes::close);
+    located = Optional.of(probes);
+    // Kubernetes tells where its pods are.
+    if (!plan.offers(Capability.KUBERNETES)) {
+      followPatroni(probes);
+    }
+    return probes;
+  }
+
+  private void followPatroni(LiveProbes probes) {
     TaskGroup following = world.group("addresses");
     closers.push(following::kill);
     following.spawn(
@@ -205,16 +231,14 @@ public final class ExistingEnvironment implements Environment {
             world.sleep(Duration.ofSeconds(1));
           }
         });
-    return probes;
   }
 
   private void awaitHealth(Duration limit) {
-    DrillCommands commands = drill.orElseThrow().commands;
+    Supplier<Optional<String>> check =
+        () -> drill.orElseThrow().obstacle(started().health::obstacle);
     Moment deadline = world.monotonic().plus(limit);
     try (var waiting = Waiting.begin(world, "the cluster to be healthy")) {
-      for (var obstacle = started().health.obstacle(commands);
-          obstacle.isPresent();
-          obstacle = started().health.obstacle(commands)) {
+      for (var obstacle = check.get(); obstacle.isPresent(); obstacle = check.get()) {
         if (abandoned || world.monotonic().isAfter(deadline)) {
           throw new UnsupportedProject(started().health.refusal(obstacle.get()));
         }
@@ -226,9 +250,9 @@ public final class ExistingEnvironment implements Environment {
 
   private void createTables(boolean again) {
     try {
-      UndoJournal journal =
-          drill.map(each -> each.journal).orElseGet(() -> observed.orElseThrow().journal);
-      journal.add(UndoJournal.Entry.ofTables(tables.prefix(), Objects.requireNonNull(place)));
+      record.add(
+          UndoJournal.Entry.ofTables(tables.prefix(), Objects.requireNonNull(place)),
+          findings::add);
       tables.create(again, probes() instanceof LiveProbes);
     } catch (IOException e) {
       throw new UncheckedIOException("could not record the undo", e);
@@ -289,7 +313,10 @@ public final class ExistingEnvironment implements Environment {
 
   @Override
   public Operations operations() {
-    return (operation, limit) -> started().faults.orElseThrow().perform(operation, limit);
+    return started()
+        .faults
+        .<Operations>map(faults -> faults)
+        .orElse((_, _) -> new Operations.Answer.OfCommand(false, "this cluster is only observed"));
   }
 
   @Override
@@ -338,7 +365,7 @@ public final class ExistingEnvironment implements Environment {
                                 Endpoint.parse(member.postgresql()),
                                 each.health.direct().database())));
     return Stream.of(
-            HostDrill.secretVariables().stream(),
+            JournaledDrill.secretVariables().stream(),
             tables.route().passwords().stream(),
             reads.passwords().stream(),
             ofNodes)
@@ -361,8 +388,8 @@ public final class ExistingEnvironment implements Environment {
   }
 
   private Stream<PatroniApi> restApis() {
-    return addresses.plan().members().values().stream()
-        .flatMap(member -> member.restApi().stream())
+    return addresses.plan().members().keySet().stream()
+        .flatMap(name -> addresses.member(new NodeName(name)).restApi().stream())
         .map(PatroniApi::new);
   }
 
@@ -398,16 +425,7 @@ public final class ExistingEnvironment implements Environment {
 
   private void cleanUp() {
     try {
-      if (drill.isPresent()) {
-        drill.get().undoAll(_ -> {});
-      } else {
-        try (ObservedTables own = observed.orElseThrow()) {
-          leftover =
-              own.drop()
-                  .map(reason ->
-                      reason + "; `ordeal undo URL` or the next observation removes them");
-        }
-      }
+      leftover = record.cleanUp();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -68,7 +68,8 @@ public record ExistingPlan(
 
   @Override
   public Optional<AllowedFaults> allowedFaults() {
-    return Optional.of(new AllowedFaults(allowed, "existing.faults", routesToMember()));
+    return Optional.of(
+        new AllowedFaults(allowed, DrillFault.ON_HOSTS, "existing.faults", routesToMember()));
   }
 
   boolean routesToMember() {

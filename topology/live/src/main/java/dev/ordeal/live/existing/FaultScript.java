@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,22 +52,14 @@ final class FaultScript implements AutoCloseable {
       session = opened;
       opened.run(shipped("apply"), commands.limit());
     } else {
-      runHere(
-          TextFiles.resource(FaultScript.class, "undo-timer.sh"),
-          Map.of(
-              "record",
-              record.toAbsolutePath().toString(),
-              "undo",
-              own().undo(),
-              "limit",
-              "" + commands.limit().toSeconds()));
-      runHere(own().run(), Map.of());
+      here().armTimer(own().undo(), record);
+      here().run(own().run());
     }
   }
 
   void undo() throws IOException {
     if (!entry.shipped()) {
-      runHere(own().undo(), Map.of());
+      here().run(own().undo());
     } else if (!undoInSession()) {
       try (Shell shell = logIn()) {
         shell.run(shipped("undo"), commands.limit());
@@ -88,33 +79,19 @@ final class FaultScript implements AutoCloseable {
     }
   }
 
-  private DrillCommands.Scripts own() throws IOException {
+  private LocalCommands.Scripts own() throws IOException {
     return Optional.ofNullable(commands.own().get(fault))
         .orElseThrow(() -> new IOException("the environment file no longer has its command"));
   }
 
   private Map<String, String> variables() {
-    return new TreeMap<>(
-        Map.of(
-            "ORDEAL_ID",
-            entry.id(),
-            "ORDEAL_MEMBER",
-            entry.member(),
-            "ORDEAL_HOST",
-            entry.host(),
-            "ORDEAL_PEERS",
-            String.join(" ", entry.peers()),
-            "ORDEAL_DEADLINE",
-            "" + commands.deadline().toSeconds()));
+    Map<String, String> variables = LocalCommands.variables(entry, commands.deadline());
+    variables.put("ORDEAL_PEERS", String.join(" ", entry.peers()));
+    return variables;
   }
 
-  private void runHere(String script, Map<String, String> more) throws IOException {
-    ProcessBuilder builder = process(List.of("sh", "-s"));
-    builder.environment().putAll(variables());
-    builder.environment().putAll(more);
-    try (var shell = new Shell(builder)) {
-      shell.run(script, commands.limit());
-    }
+  private LocalCommands here() {
+    return new LocalCommands(commands.file(), variables(), commands.limit());
   }
 
   private Shell logIn() throws IOException {

@@ -1,130 +1,121 @@
 package dev.ordeal.live.existing;
 
-import dev.ordeal.environment.drill.Drill;
+import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.running.Environment;
-import dev.ordeal.evidence.SecretMask;
+import dev.ordeal.environment.running.Operations;
+import dev.ordeal.live.sessions.UrlRoute;
 import dev.ordeal.world.World;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** A drill on hosts: it runs the commands of faults, and records on disk how to undo them. */
-final class HostDrill extends Drill {
-
-  private static final SecureRandom IDS = new SecureRandom();
-
-  final ExistingPlan plan;
-  final DrillCommands commands;
-  final UndoJournal journal;
-
-  /** A command that was cut short may take effect after its undo, so these stay in the journal. */
-  private final Set<UndoJournal.Entry> unfinished = ConcurrentHashMap.newKeySet();
-
-  private final Map<UndoJournal.Entry, FaultScript> begun = new ConcurrentHashMap<>();
-  private final List<String> outputs = new CopyOnWriteArrayList<>();
+/** A drill on hosts, whose faults are shell commands. */
+final class HostDrill extends JournaledDrill implements DrillActions, TableRecord {
+  private final ExistingPlan plan;
+  private final DrillCommands commands;
+  private final Map<UndoJournal.Entry, FaultScript> scripts = new ConcurrentHashMap<>();
 
   HostDrill(ExistingPlan plan, DrillCommands commands) throws IOException {
-    super(plan);
+    super(plan, UndoJournal.ofDrill(UndoJournal.root(), plan, commands));
     this.plan = plan;
     this.commands = commands;
-    journal = UndoJournal.ofDrill(UndoJournal.root(), plan, commands);
   }
 
   @Override
   protected Environment newEnvironment(EnvironmentPlan environment, World world) {
-    return new ExistingEnvironment(environment, world, Optional.of(this), plan.writes());
-  }
-
-  /** Not derived from the seed, which a user may repeat. */
-  static String newId() {
-    return "%012x".formatted(IDS.nextLong(1L << 48));
-  }
-
-  @Override
-  public List<String> left() throws IOException {
-    return journal.entries().stream().map(UndoJournal.Entry::describe).toList();
+    return new ExistingEnvironment(
+        environment,
+        world,
+        plan,
+        new UrlRoute(plan.writes(), OwnTables.newPrefix(true)),
+        this,
+        Optional.of(this));
   }
 
   @Override
-  public void undoAll(Consumer<String> report) throws IOException {
-    for (UndoJournal.Entry entry : journal.entries()) {
-      try {
-        undo(entry);
-        report.accept("undone: " + entry.describe());
-      } catch (IOException e) {
-        report.accept(String.valueOf(e.getMessage()));
-      }
-    }
+  public List<DrillFault> allowed() {
+    return plan.allowed();
   }
 
-  /** Records the undo first. */
-  void apply(UndoJournal.Entry entry) throws IOException {
-    try {
-      journal.add(entry);
-      script(entry).apply(journal.file(entry));
-    } catch (IOException e) {
-      if (e instanceof Shell.Failed failure && failure.isUnfinished) {
-        unfinished.add(entry);
-      }
-      throw failed(entry.describe() + " failed: " + e.getMessage(), e);
-    }
+  @Override
+  public Duration deadline() {
+    return commands.deadline();
   }
 
-  void undo(UndoJournal.Entry entry) throws IOException {
+  @Override
+  public Duration patience() {
+    return Duration.ofSeconds(10);
+  }
+
+  @Override
+  public Optional<String> obstacle(Supplier<Optional<String>> ofServers) {
+    return ofServers
+        .get()
+        .or(() -> StoreHealth.ofMembers(commands.storeHealth().orElse(List.of())));
+  }
+
+  @Override
+  public Operations operations(Operations agents) {
+    return agents;
+  }
+
+  @Override
+  protected UndoJournal.Entry entry(FaultOrder order) {
+    return UndoJournal.Entry.of(commands, order.kind(), order.member(), order.peers());
+  }
+
+  @Override
+  protected Caused cause(UndoJournal.Entry fault) throws IOException {
+    script(fault).apply(journal.file(fault));
+    return new Caused(
+        fault.shipped() ? "systemd commands over SSH" : LocalCommands.MEANS,
+        Optional.empty(),
+        fault
+            .fault()
+            .filter(DrillFault.KILL_SERVER::equals)
+            .map(_ -> "the agent starts the server"));
+  }
+
+  @Override
+  protected void end(UndoJournal.Entry fault) throws IOException {
+    script(fault).undo();
+  }
+
+  @Override
+  protected void drop(UndoJournal.Entry tables) throws IOException {
     try {
-      if (entry.fault().isPresent()) {
-        script(entry).undo();
-      } else {
-        OwnTables.drop(plan.writes(), entry);
-      }
-      if (!unfinished.contains(entry)) {
-        journal.remove(entry);
-      }
-    } catch (IOException e) {
-      throw failed("could not undo " + entry.describe() + ": " + e.getMessage(), e);
+      OwnTables.drop(plan.writes(), tables);
     } catch (SQLException e) {
-      throw failed("could not remove " + entry.describe() + ": " + OwnTables.reason(e), e);
+      throw new IOException(OwnTables.reason(e), e);
     }
   }
 
   private FaultScript script(UndoJournal.Entry entry) {
-    return begun.computeIfAbsent(entry, _ -> new FaultScript(plan, commands, entry));
+    return scripts.computeIfAbsent(entry, _ -> new FaultScript(plan, commands, entry));
   }
 
   @Override
-  public List<String> outputOfFailures() {
-    return outputs.stream().distinct().toList();
+  public void add(UndoJournal.Entry tables, Consumer<String> notes) throws IOException {
+    journal.add(tables);
   }
 
-  private IOException failed(String reason, Exception cause) {
-    var mask = new SecretMask(secretVariables());
-    if (cause instanceof Shell.Failed failure && !failure.lastLine.isEmpty()) {
-      outputs.add("A failed command printed: %.300s".formatted(mask.apply(failure.lastLine)));
-    }
-    String masked = mask.apply(reason);
-    stop(masked);
-    return new IOException(masked, cause);
-  }
-
-  /** Commands inherit them, and may print them. */
-  static List<String> secretVariables() {
-    return System.getenv().entrySet().stream()
-        .filter(each -> SecretMask.namesPassword(each.getKey()))
-        .map(Map.Entry::getValue)
-        .toList();
+  /** The end of the drill reports what is left. */
+  @Override
+  public Optional<String> cleanUp() throws IOException {
+    undoAll(_ -> {});
+    return Optional.empty();
   }
 
   @Override
   protected void unlock() throws IOException {
-    begun.values().forEach(FaultScript::close);
+    scripts.values().forEach(FaultScript::close);
     journal.close();
   }
 }

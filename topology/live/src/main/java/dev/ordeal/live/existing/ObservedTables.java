@@ -9,20 +9,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the tables of an observation before they are created, so that a later run can drop them.
  */
-public final class ObservedTables implements AutoCloseable {
+public final class ObservedTables implements TableRecord {
   private static final String FOLDER = "observation-";
 
-  final UndoJournal journal;
   private final DatabaseUrl url;
+  private @Nullable UndoJournal journal;
 
-  ObservedTables(DatabaseUrl url) throws IOException {
+  ObservedTables(DatabaseUrl url) {
     this.url = url;
+  }
+
+  @Override
+  public void add(UndoJournal.Entry tables, Consumer<String> notes) throws IOException {
+    undoAll(url, notes);
     journal =
-        UndoJournal.open(UndoJournal.root().resolve(FOLDER + HostDrill.newId())).orElseThrow();
+        UndoJournal.open(UndoJournal.root().resolve(FOLDER + JournaledDrill.newId())).orElseThrow();
+    journal.add(tables);
   }
 
   /**
@@ -71,14 +78,14 @@ public final class ObservedTables implements AutoCloseable {
     return true;
   }
 
-  /** Drops its own tables; returns why that failed. */
-  Optional<String> drop() throws IOException {
-    List<String> lines = new ArrayList<>();
-    return undo(journal, url, lines::add) ? Optional.empty() : Optional.of(lines.getLast());
-  }
-
   @Override
-  public void close() throws IOException {
-    journal.close();
+  public Optional<String> cleanUp() throws IOException {
+    List<String> lines = new ArrayList<>();
+    try (UndoJournal own = journal) {
+      return own == null || undo(own, url, lines::add)
+          ? Optional.empty()
+          : Optional.of(
+              lines.getLast() + "; `ordeal undo URL` or the next observation removes them");
+    }
   }
 }

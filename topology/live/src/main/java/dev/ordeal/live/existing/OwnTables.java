@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** The tables of one run in a user's database. All their names begin with {@link #prefix}. */
-record OwnTables(UrlRoute route) {
+public record OwnTables(UrlRoute route) {
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final String BEGIN =
       "begin isolation level read committed; set local lock_timeout = '5s';";
@@ -31,21 +31,21 @@ record OwnTables(UrlRoute route) {
       end $$
       """;
 
-  OwnTables {
+  public OwnTables {
     if (!route.prefix().matches("ordeal_(drill|watch)_[0-9a-f]{12}_")) {
       throw new IllegalArgumentException("these are not Ordeal's tables");
     }
   }
 
   /** Where tables are, as the URL names it; the variables of a later process may differ. */
-  record Place(List<String> hosts, String database, String schemaName) {}
+  public record Place(List<String> hosts, String database, String schemaName) {}
 
   Place place(String schema) {
     return new Place(route.url().hosts(), route.database(), schema);
   }
 
-  static String newPrefix(boolean isDrill) {
-    return (isDrill ? OF_DRILL : "ordeal_watch_") + HostDrill.newId() + "_";
+  public static String newPrefix(boolean isDrill) {
+    return (isDrill ? OF_DRILL : "ordeal_watch_") + JournaledDrill.newId() + "_";
   }
 
   String prefix() {
@@ -72,7 +72,7 @@ record OwnTables(UrlRoute route) {
    *
    * @throws SQLException also if they are not found at other hosts than those recorded
    */
-  static void drop(DatabaseUrl url, UndoJournal.Entry entry) throws SQLException {
+  public static void drop(DatabaseUrl url, UndoJournal.Entry entry) throws SQLException {
     var tables =
         new OwnTables(
             new UrlRoute(
@@ -100,7 +100,7 @@ record OwnTables(UrlRoute route) {
   }
 
   /** The first line of a server's or the driver's message. */
-  static String reason(SQLException error) {
+  public static String reason(SQLException error) {
     String cause =
         error.getCause() instanceof UnknownHostException
             ? "unknown host"

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * What a drill or an observation still has to undo, one synced file each. It has values, but no
  * commands. Only one process can have it open.
  */
-final class UndoJournal implements AutoCloseable {
+public final class UndoJournal implements AutoCloseable {
   private static final int FORMAT = 2;
 
   private final Path folder;
@@ -30,10 +30,12 @@ final class UndoJournal implements AutoCloseable {
   /**
    * @param id unique; for tables, their prefix
    * @param fault empty for tables
-   * @param peers the servers that {@code member} is cut off from, as {@code host:port}
+   * @param host the machine of {@code member}; on Kubernetes its node, or the operator's Deployment
+   * @param peers the servers that {@code member} is cut off from, as {@code host:port}; on
+   *     Kubernetes the UID of the pod, or the number of the operator's replicas
    * @param place of tables; format 1 lacks it
    */
-  record Entry(
+  public record Entry(
       int schema,
       String id,
       Optional<DrillFault> fault,
@@ -47,10 +49,32 @@ final class UndoJournal implements AutoCloseable {
           FORMAT, prefix, Optional.empty(), false, "", "", List.of(), Optional.of(place));
     }
 
+    /** Of tables that are found by the URL alone. */
+    public static Entry ofTables(String prefix) {
+      return new Entry(
+          FORMAT, prefix, Optional.empty(), false, "", "", List.of(), Optional.empty());
+    }
+
+    public static Entry of(FaultOrder order, boolean shipped, String host, List<String> values) {
+      return new Entry(
+          FORMAT,
+          order.id(),
+          Optional.of(order.kind()),
+          shipped,
+          order.member(),
+          host,
+          values,
+          Optional.empty());
+    }
+
+    public static Entry read(Path file) {
+      return StoredJson.read(file, StoredJson.LINES, Entry.class, FORMAT);
+    }
+
     static Entry of(DrillCommands commands, DrillFault fault, String member, List<String> peers) {
       return new Entry(
           FORMAT,
-          HostDrill.newId(),
+          JournaledDrill.newId(),
           Optional.of(fault),
           !commands.own().containsKey(fault),
           member,
@@ -72,7 +96,7 @@ final class UndoJournal implements AutoCloseable {
   }
 
   /** The folder of this user's journals. */
-  static Path root() {
+  public static Path root() {
     return Path.of(
         Optional.ofNullable(System.getenv("XDG_STATE_HOME"))
             .filter(path -> !path.isEmpty())
@@ -81,7 +105,7 @@ final class UndoJournal implements AutoCloseable {
   }
 
   /** Empty if another process has it open. */
-  static Optional<UndoJournal> open(Path folder) throws IOException {
+  public static Optional<UndoJournal> open(Path folder) throws IOException {
     FileChannel lock =
         FileChannel.open(
             Files.createDirectories(folder).resolve("lock"),
@@ -153,11 +177,11 @@ final class UndoJournal implements AutoCloseable {
     }
   }
 
-  void add(Entry entry) throws IOException {
+  public void add(Entry entry) throws IOException {
     AtomicFile.write(file(entry), StoredJson.LINES.writeValueAsString(entry));
   }
 
-  void remove(Entry entry) throws IOException {
+  public void remove(Entry entry) throws IOException {
     Files.deleteIfExists(file(entry));
   }
 
@@ -166,13 +190,13 @@ final class UndoJournal implements AutoCloseable {
     try (var files = Files.list(folder)) {
       return files
           .filter(file -> file.toString().endsWith(".json"))
-          .map(file -> StoredJson.read(file, StoredJson.LINES, Entry.class, FORMAT))
+          .map(Entry::read)
           .sorted(Comparator.comparing(entry -> entry.fault().isEmpty()))
           .toList();
     }
   }
 
-  Path file(Entry entry) {
+  public Path file(Entry entry) {
     return folder.resolve(entry.id() + ".json");
   }
 

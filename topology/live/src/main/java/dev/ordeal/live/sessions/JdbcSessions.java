@@ -245,7 +245,11 @@ public final class JdbcSessions implements Sessions {
 
   @Override
   public Session open(Entry entry, Duration limit) throws SessionFailure {
-    HostList list = hosts.computeIfAbsent(entry, hostsOf);
+    // A node may have got another address.
+    HostList list =
+        entry instanceof Entry.Beside
+            ? hostsOf.apply(entry)
+            : hosts.computeIfAbsent(entry, hostsOf);
     try {
       return new JdbcSession(
           list.open(limit),

@@ -31,6 +31,7 @@ public final class UrlRoute {
   private final List<Endpoint> endpoints;
   private final Map<String, String> properties;
   private final PasswordFile passwords;
+  private final Map<String, String> ofClients;
   private final ConnectionBudget ownQueries = new ConnectionBudget();
 
   /**
@@ -42,6 +43,18 @@ public final class UrlRoute {
   }
 
   public UrlRoute(DatabaseUrl given, String prefix, Map<String, String> variables) {
+    this(given, prefix, variables, Map.of());
+  }
+
+  /**
+   * @param ofClients properties of the driver that {@link #direct} connections do not have
+   */
+  public UrlRoute(
+      DatabaseUrl given,
+      String prefix,
+      Map<String, String> variables,
+      Map<String, String> ofClients) {
+    this.ofClients = ofClients;
     Path home = Path.of(variables.getOrDefault("HOME", System.getProperty("user.home")));
     try {
       url = given.with(variables);
@@ -67,6 +80,11 @@ public final class UrlRoute {
     List.of("host", "port", "dbname", "user", "passfile", DatabaseUrl.PASSWORD, DatabaseUrl.TARGET)
         .forEach(properties::remove);
     return properties;
+  }
+
+  /** Another route to the same tables. */
+  public UrlRoute at(DatabaseUrl other) {
+    return new UrlRoute(other, prefix(), System.getenv(), ofClients);
   }
 
   /** With what the variables add. */
@@ -102,10 +120,12 @@ public final class UrlRoute {
   /** The same user at the nodes' own addresses, each of which has a budget. */
   public Login direct(String database) {
     Map<Endpoint, ConnectionBudget> budgets = new ConcurrentHashMap<>();
-    return login(database, host -> budgets.computeIfAbsent(host, _ -> new ConnectionBudget()));
+    return login(
+        database, Map.of(), host -> budgets.computeIfAbsent(host, _ -> new ConnectionBudget()));
   }
 
-  private Login login(String database, Function<Endpoint, ConnectionBudget> budgets) {
+  private Login login(
+      String database, Map<String, String> more, Function<Endpoint, ConnectionBudget> budgets) {
     return new Login(
         database,
         user(),
@@ -113,6 +133,7 @@ public final class UrlRoute {
         properties,
         (host, all, limit, attempt) -> {
           String password = password(host, database);
+          all.putAll(more);
           all.setProperty("password", password);
           if (password.isEmpty()) {
             all.setProperty("authenticationPluginClassName", NoPassword.class.getName());
@@ -130,7 +151,7 @@ public final class UrlRoute {
           default -> HostList.Target.REPLICA;
         };
     return new HostList(
-        endpoints, target, login(database(), _ -> budget), HostList::endsLibpqSearch);
+        endpoints, target, login(database(), ofClients, _ -> budget), HostList::endsLibpqSearch);
   }
 
   /** The first column of the rows of these statements, on one new connection. */

@@ -153,16 +153,16 @@ class FaultScriptTest {
     }
   }
 
-  private static Map<DrillFault, DrillCommands.Scripts> own(String run) {
+  private static Map<DrillFault, LocalCommands.Scripts> own(String run) {
     return Map.of(
-        DrillFault.STOP, new DrillCommands.Scripts(run, "echo undo $ORDEAL_MEMBER >>calls"));
+        DrillFault.STOP, new LocalCommands.Scripts(run, "echo undo $ORDEAL_MEMBER >>calls"));
   }
 
-  private FaultScript script(Map<DrillFault, DrillCommands.Scripts> own) throws IOException {
+  private FaultScript script(Map<DrillFault, LocalCommands.Scripts> own) throws IOException {
     return script(own, Duration.ofMinutes(1));
   }
 
-  private FaultScript script(Map<DrillFault, DrillCommands.Scripts> own, Duration limit)
+  private FaultScript script(Map<DrillFault, LocalCommands.Scripts> own, Duration limit)
       throws IOException {
     Files.writeString(folder.resolve("ssh"), SSH_FOR_ONE_LOGIN);
     DrillCommands commands = commands(own, limit);
@@ -172,7 +172,7 @@ class FaultScriptTest {
         UndoJournal.Entry.of(commands, DrillFault.STOP, "db1", List.of()));
   }
 
-  private DrillCommands commands(Map<DrillFault, DrillCommands.Scripts> own, Duration limit) {
+  private DrillCommands commands(Map<DrillFault, LocalCommands.Scripts> own, Duration limit) {
     return new DrillCommands(
         folder.resolve("shop.yaml"),
         Map.of("db1", "db1"),

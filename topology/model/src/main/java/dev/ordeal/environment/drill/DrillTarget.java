@@ -6,6 +6,7 @@ import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.environment.plan.RunningCluster;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.Quantity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +44,21 @@ public interface DrillTarget {
 
   /** The name with which the user confirms a drill. */
   String name();
+
+  /** What a fault does and how it ends, for the plan. */
+  default String risk(DrillFault fault) {
+    return fault.risk()
+        + (fault.isOperation() || fault == DrillFault.KILL_SERVER ? "" : latestEnd());
+  }
+
+  default String latestEnd() {
+    return " (ends after " + Quantity.text(deadline()) + " at the latest)";
+  }
+
+  /** What every run creates apart from Ordeal's tables, as sentences for the plan. */
+  default List<String> additions() {
+    return List.of();
+  }
 
   /** After which a fault ends by itself. */
   Duration deadline();

@@ -23,6 +23,9 @@ public final class DrillPermission {
               cut.links().stream().anyMatch(link -> link.source().equals(Link.CLIENTS))
                   ? DrillFault.ISOLATE
                   : DrillFault.CUT_REPLICATION;
+          case Drain _ -> DrillFault.DRAIN;
+          case CutApi _ -> DrillFault.CUT_API;
+          case StopOperator _ -> DrillFault.STOP_OPERATOR;
           default -> null;
         });
   }

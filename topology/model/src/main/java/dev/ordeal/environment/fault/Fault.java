@@ -33,7 +33,9 @@ public sealed interface Fault {
           UserFault,
           CutDns,
           ForeignReceiver,
-          ConfigureAgent {
+          ConfigureAgent,
+          Drain,
+          CutApi {
     NodeName node();
 
     @Override
@@ -73,6 +75,9 @@ public sealed interface Fault {
       return links().stream().map(Link::toString).toList();
     }
   }
+
+  /** Exists only on Kubernetes. */
+  sealed interface OnKubernetes extends Fault permits Drain, CutApi, StopOperator {}
 
   /** Acts on keys in the store. */
   sealed interface OnKeys extends Fault permits DeleteKeys, RevokeAccess, WriteKey, StoreSnapshot {}

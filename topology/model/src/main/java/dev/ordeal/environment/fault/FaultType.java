@@ -78,7 +78,15 @@ public enum FaultType {
       "foreign-receiver",
       "A program that is no member streams from a node's server.",
       "",
-      End.HEAL);
+      End.HEAL),
+  DRAIN(
+      "drain",
+      "The Kubernetes node of a member is cordoned, and its pod is evicted.",
+      "",
+      End.HEAL),
+  CUT_API("cut-api", "A member's pod cannot reach the API server of Kubernetes.", "", End.HEAL),
+  STOP_OPERATOR(
+      "stop-operator", "The Kubernetes operator of the cluster does not run.", "", End.HEAL);
 
   /** What ends a fault. */
   public enum End {
@@ -146,6 +154,7 @@ public enum FaultType {
       case EXPIRE_CERTIFICATE, ROTATE_CERTIFICATE -> Capability.SECURITY;
       case REVOKE_ACCESS -> Capability.ACCESS_CONTROL;
       case CUT_ARCHIVE, SLOW_ARCHIVE -> Capability.ARCHIVE;
+      case DRAIN, CUT_API, STOP_OPERATOR -> Capability.KUBERNETES;
       case SQL, EXEC -> Capability.REAL_PROGRAMS;
       case DISTURB_CALLS, STORE_SNAPSHOT -> Capability.SIMULATION;
     };

@@ -108,7 +108,7 @@ public record Capabilities(Set<Capability> supported, String unsupported, String
           .and(OF_CONTAINERS)
           .and(EnumSet.of(Capability.COMPOSE_PROJECT, Capability.NO_LOCAL_OVERRIDE));
 
-  static final Capabilities RUNNING =
+  public static final Capabilities RUNNING =
       new Capabilities(
               OF_ANY_CLUSTER,
               "is refused on a cluster that already runs",

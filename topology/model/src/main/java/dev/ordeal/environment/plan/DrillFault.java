@@ -1,6 +1,8 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.yaml.Scalars;
+import java.util.EnumSet;
+import java.util.List;
 
 /** All that a drill can do to a cluster that already runs. Its owner allows each one separately. */
 public enum DrillFault {
@@ -20,7 +22,16 @@ public enum DrillFault {
           + " those of one are lost"),
   ISOLATE("a machine is cut off with all its services; commits that no replica has are lost"),
   CUT_REPLICATION("replication stalls; commits wait, or are lost in a failover"),
-  SWITCHOVER("the leader changes; all sessions on the primary end");
+  SWITCHOVER("the leader changes; all sessions on the primary end"),
+  DRAIN(
+      "the member's Kubernetes node accepts no new pods of anybody, and the member's pod is evicted"),
+  CUT_API(
+      "a pod cannot reach the API server; its primary may step down, and lose commits that no replica has"),
+  STOP_OPERATOR("the operator is stopped, so none of the clusters that it manages can fail over"),
+  ROLLING_RESTART("all members restart, one after the other; all sessions end");
+
+  /** Those that exist for a cluster on hosts. */
+  public static final List<DrillFault> ON_HOSTS = List.copyOf(EnumSet.range(POWER_OFF, SWITCHOVER));
 
   private final String risk;
 
@@ -30,6 +41,11 @@ public enum DrillFault {
 
   public String risk() {
     return risk;
+  }
+
+  /** Whether it is requested from the agents or the operator, and has no undo. */
+  public boolean isOperation() {
+    return this == SWITCHOVER || this == ROLLING_RESTART;
   }
 
   /** Its key in the environment file. */

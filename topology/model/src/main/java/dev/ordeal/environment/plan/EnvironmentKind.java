@@ -34,11 +34,13 @@ public sealed interface EnvironmentKind permits EnvironmentKind.Built, ComposePl
   /**
    * What the owner of a cluster lets a drill do.
    *
+   * @param possible those that the file could allow
    * @param key where the environment file lists them
    * @param routesToMember whether the clients use a member's own address, which a cut leaves open
    *     for the sensors
    */
-  record AllowedFaults(List<DrillFault> faults, String key, boolean routesToMember) {}
+  record AllowedFaults(
+      List<DrillFault> faults, List<DrillFault> possible, String key, boolean routesToMember) {}
 
   /** What it supports for at least some plans, unless it is simulated. */
   Capabilities capabilities();

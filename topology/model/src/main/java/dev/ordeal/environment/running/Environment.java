@@ -71,6 +71,11 @@ public interface Environment extends AutoCloseable {
     return List.of();
   }
 
+  /** Present if another process has to run the scenarios. */
+  default Optional<RemoteEnvironment> remote() {
+    return Optional.empty();
+  }
+
   Faults faults();
 
   Operations operations();

@@ -22,6 +22,14 @@ public sealed interface Operation {
     }
   }
 
+  /** A restart of all members, one after the other. */
+  record RollingRestart() implements Operation {
+    @Override
+    public String yamlName() {
+      return "rolling-restart";
+    }
+  }
+
   /** A manual change of leader without the old leader's cooperation. */
   record Failover(NodeName candidate) implements Operation {
     @Override

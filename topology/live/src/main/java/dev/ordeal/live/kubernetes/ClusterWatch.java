@@ -1,0 +1,185 @@
+package dev.ordeal.live.kubernetes;
+
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.evidence.Event.KubernetesChange.Aspect;
+import dev.ordeal.live.existing.ExistingPlan;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Follows a cluster in the API server, and tells the Job its addresses and what happens to it. */
+final class ClusterWatch implements AutoCloseable {
+  private final PodCluster cluster;
+  private final KubernetesPlan plan;
+  private final Consumer<JobMessage> job;
+  private final PodAddresses addresses;
+  private final int port;
+  private final int restPort;
+  private final Map<String, Pod> pods = new HashMap<>();
+  private final Map<String, EndpointSlice> slices = new HashMap<>();
+  private final Map<String, String> reported = new HashMap<>();
+  private final List<Runnable> ends = new ArrayList<>();
+
+  /** Reports nothing until it is started. */
+  ClusterWatch(
+      PodCluster cluster, KubernetesPlan plan, List<Pod> present, Consumer<JobMessage> job) {
+    this.cluster = cluster;
+    this.plan = plan;
+    this.job = job;
+    addresses = new PodAddresses(cluster.operator()::container);
+    port = cluster.operator().port(present.getFirst());
+    restPort =
+        present.stream()
+            .flatMap(pod -> cluster.operator().restPort(pod).stream())
+            .findFirst()
+            .orElse(ServicePorts.REST);
+    for (Pod pod : present) {
+      addresses.update(pod);
+      pods.put(PodCluster.name(pod), pod);
+    }
+  }
+
+  synchronized SortedMap<String, ExistingPlan.Member> members() {
+    SortedMap<String, ExistingPlan.Member> members = new TreeMap<>();
+    plan.members()
+        .forEach(name ->
+            members.put(
+                name,
+                new ExistingPlan.Member(
+                    addresses.of(name, port),
+                    Optional.of("http://" + addresses.of(name, restPort))
+                        .filter(_ -> plan.restApi()))));
+    return members;
+  }
+
+  void start() {
+    KubernetesClient client = cluster.api().client;
+    ends.add(
+        ApiServer.follow(client.pods().withLabels(cluster.operator().selector()), this::pod)
+            ::close);
+    ends.add(
+        ApiServer.follow(
+                client
+                    .discovery()
+                    .v1()
+                    .endpointSlices()
+                    .withLabel(ClusterDiscovery.SERVICE_NAME, plan.service()),
+                this::slice)
+            ::close);
+    ends.add(cluster.operator().followLeader(this::leader)::close);
+    var events = client.v1().events();
+    String now =
+        events
+            .list(new ListOptionsBuilder().withLimit(1L).build())
+            .getMetadata()
+            .getResourceVersion();
+    ends.add(
+        events.watch(new ListOptionsBuilder().withResourceVersion(now).build(), new Events())
+            ::close);
+  }
+
+  private synchronized void pod(Pod pod, boolean exists) {
+    String name = PodCluster.name(pod);
+    pods.put(name, pod);
+    boolean isOldHidden = addresses.update(pod);
+    job.accept(new JobMessage.Moved(members()));
+    if (!plan.members().contains(name)) {
+      unobservable("the pod " + name + " was created during the run, and is not watched");
+    } else if (isOldHidden) {
+      unobservable("the pod " + name + " was replaced before its kubelet had confirmed its end");
+    }
+    report(Aspect.POD, name, List.of(), exists ? describe(pod) : "deleted");
+  }
+
+  private void unobservable(String reason) {
+    if (reported.put(reason, "") == null) {
+      job.accept(new JobMessage.Unobservable(reason));
+    }
+  }
+
+  private String describe(Pod pod) {
+    return Stream.of(
+            pod.isMarkedForDeletion()
+                ? "terminating"
+                : Readiness.isPodReady(pod) ? "ready" : "not ready",
+            "role label "
+                + pod.getMetadata()
+                    .getLabels()
+                    .getOrDefault(cluster.operator().roleLabel(), "absent"),
+            pod.getSpec().getNodeName() == null
+                ? "not scheduled"
+                : "on " + pod.getSpec().getNodeName())
+        .collect(Collectors.joining(", "));
+  }
+
+  private synchronized void slice(EndpointSlice slice, boolean exists) {
+    slices.compute(PodCluster.name(slice), (_, _) -> exists ? slice : null);
+    List<String> served = List.copyOf(PodCluster.served(slices.values(), pods.values()));
+    report(
+        Aspect.ENDPOINTS,
+        plan.service(),
+        served,
+        served.isEmpty()
+            ? "the Service has no endpoint"
+            : "the Service leads to " + String.join(" and ", served));
+  }
+
+  private void leader(Optional<String> member) {
+    report(
+        Aspect.LEADER,
+        plan.address().name(),
+        member.stream().toList(),
+        member.orElse("no member") + " is named as the primary");
+  }
+
+  /** Only what differs from the last report. */
+  private synchronized void report(Aspect aspect, String object, List<String> nodes, String words) {
+    if (!words.equals(reported.put(aspect + object, words))) {
+      job.accept(new JobMessage.Changed(aspect, object, nodes, words));
+    }
+  }
+
+  private final class Events implements Watcher<io.fabric8.kubernetes.api.model.Event> {
+    @Override
+    public void eventReceived(Action action, io.fabric8.kubernetes.api.model.Event event) {
+      String object = String.valueOf(event.getInvolvedObject().getName());
+      if (action != Action.DELETED
+          && (plan.members().contains(object) || object.equals(plan.address().name()))) {
+        report(
+            Aspect.EVENT,
+            object,
+            List.of(),
+            event.getReason() + ": " + Objects.toString(event.getMessage(), "").strip());
+      }
+    }
+
+    @Override
+    public void onClose(WatcherException cause) {
+      report(
+          Aspect.EVENT,
+          plan.address().name(),
+          List.of(),
+          "further events are missing, because their watch has ended");
+    }
+  }
+
+  @Override
+  public void close() {
+    ends.forEach(Runnable::run);
+  }
+}
