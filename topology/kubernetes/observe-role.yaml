@@ -1,7 +1,8 @@
 # What `ordeal adopt` and `ordeal observe` need. Bind it in the namespace of the database:
 #   kubectl apply -f observe-role.yaml
 #   kubectl -n NAMESPACE create rolebinding ordeal-observe --clusterrole ordeal-observe --user USER
-# It allows no deletion: a Job that has ended removes itself. Ordeal reads no Secret, but whoever
+# It allows no deletion: Ordeal ends its Job by a deadline, and the Job removes itself.
+# Ordeal reads no Secret, but whoever
 # can create a Job can have any Secret of the namespace mounted.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -11,7 +12,7 @@ rules:
   - { apiGroups: [""], resources: [services], verbs: [list] }
   - { apiGroups: [""], resources: [events], verbs: [list, watch] }
   - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch] }
-  - { apiGroups: [batch], resources: [jobs], verbs: [create] }
+  - { apiGroups: [batch], resources: [jobs], verbs: [create, get, patch] }
   - { apiGroups: [""], resources: [pods/attach], verbs: [get, create] }
   # Only for CloudNativePG.
   - { apiGroups: [postgresql.cnpg.io], resources: [clusters], verbs: [get, list, watch] }

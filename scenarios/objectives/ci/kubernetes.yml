@@ -5,7 +5,7 @@
 # each pod runs its own container engine. A restarted pod resumes its shard.
 # Each pod builds Ordeal's images, unless the volume has those of the same version:
 #   docker save $(docker images --format '{{.Repository}}:{{.Tag}}' 'ordeal/*') >/certification/images.tar
-# Simulated shards need no privileges: remove `initContainers` and `docker load`, and add `--world simulated`.
+# Simulated shards need no privileges; see kubernetes-simulated.yml.
 # Afterwards, with the volume mounted: ./ordeal merge /certification/shard-* --into /certification/joined
 apiVersion: batch/v1
 kind: Job

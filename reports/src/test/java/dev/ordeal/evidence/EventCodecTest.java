@@ -101,6 +101,12 @@ class EventCodecTest {
           new Event.ReplicationChanged(18, Optional.of(true)),
           new Event.LeaderUnreported(18, "node2"),
           new Event.CpuStolen(18, 1, 9, 3, 4),
+          new Event.KubernetesChange(
+              18,
+              Event.KubernetesChange.Aspect.ENDPOINTS,
+              "shop-rw",
+              List.of("shop-2"),
+              "the Service leads to shop-2"),
           new Event.ChangesReceived(18, "feed", "w1", List.of(new Range(1, 9))),
           new Event.RunEnded(19, true, "done"));
 

@@ -354,7 +354,7 @@ public final class Assessor {
                 plan.nodes().size(),
                 plan.nodes().size() == 1 ? "node" : "nodes",
                 plan.agent().kind() == AgentPlan.Kind.OTHER
-                    ? "another agent"
+                    ? plan.offers(Capability.KUBERNETES) ? "CloudNativePG" : "another agent"
                     : AgentDescription.of(plan),
                 Scalars.word(plan.replication().mode()),
                 request.simulated() ? ", simulated" : "");

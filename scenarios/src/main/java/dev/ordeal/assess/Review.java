@@ -148,7 +148,6 @@ final class Review {
   /** An RPO does not depend on which failures were selected. */
   private List<Finding> predicted(RuleResult diagnosis) {
     return diagnosis.predicted().stream()
-        .filter(each -> each.failure().existsIn(asIs.plan()))
         .filter(each ->
             isSelected.test(each.failure())
                 || (each.harm() == Harm.LOST_WRITES && asIs.objective().rpo().isPresent()))

@@ -1,5 +1,6 @@
 package dev.ordeal.trials;
 
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.running.RemoteEnvironment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Recorder;
@@ -7,13 +8,17 @@ import dev.ordeal.evidence.Recorder;
 /** A run whose engine is in another process. Its evidence is written and judged here. */
 final class RemoteRun implements Recorder {
   private final Recorder next;
+  private volatile boolean hasStarted;
   private volatile boolean hasEnded;
 
   private RemoteRun(Recorder next) {
     this.next = next;
   }
 
-  /** Like the engine, it always ends the evidence. */
+  /**
+   * Like the engine, it always ends the evidence. That of a run which has begun can be judged even
+   * if the rest is lost.
+   */
   static void run(
       RemoteEnvironment environment,
       RemoteEnvironment.Order order,
@@ -21,12 +26,20 @@ final class RemoteRun implements Recorder {
       Runnable started) {
     var run = new RemoteRun(recorder);
     try {
-      environment.run(order, run, started);
+      environment.run(
+          order,
+          run,
+          () -> {
+            run.hasStarted = true;
+            started.run();
+          });
     } catch (RuntimeException failure) {
       if (!run.hasEnded) {
         recorder.record(new Event.RunEnded(recorder.nowNs(), false, FailureText.of(failure)));
       }
-      throw failure;
+      if (!run.hasStarted || failure.getClass() != EnvironmentFailed.class) {
+        throw failure;
+      }
     }
   }
 

@@ -23,7 +23,7 @@ class EnvironmentKindsTest {
   /** The code of the kinds themselves. A sealed type keeps its cases in its own package. */
   private static final Pattern OWN_CODE =
       Pattern.compile(
-          "/(containers/compose|live/existing|environment/drill)/|/environment/plan/(Compose\\w+|Drafts)\\.java");
+          "/(containers/compose|live/existing|live/kubernetes|environment/drill)/|/environment/plan/(Compose\\w+|Drafts)\\.java");
 
   private static final String CASES =
       "(EnvironmentKind\\.)?(Built|ComposePlan|RunningCluster|Drillable)\\b";

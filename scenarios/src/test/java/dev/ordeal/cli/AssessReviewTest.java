@@ -31,7 +31,9 @@ class AssessReviewTest {
 
   @Test
   void every_rule_has_a_planted_weakness_and_a_source() {
+    // ManifestReviewTest has those for CloudNativePG.
     assertThat(Rules.all())
+        .filteredOn(rule -> !rule.source().startsWith("https://cloudnative-pg.io/"))
         .allSatisfy(rule ->
             assertThat(rule.source())
                 .matches("https://(patroni.readthedocs.io|www.postgresql.org|docs.haproxy.org)/.+"))

@@ -27,6 +27,8 @@ class EveryWordTest {
 
   private static final Path PRODUCTION = RESOURCES.resolve("every-word-production.yaml");
   private static final Path EXISTING = RESOURCES.resolve("every-word-existing.yaml");
+  private static final Path KUBERNETES = RESOURCES.resolve("every-word-kubernetes.yaml");
+  private static final Path PODS = RESOURCES.resolve("every-word-pods.yaml");
   private static final Path DIRECT = RESOURCES.resolve("every-word-direct.yaml");
 
   /** Each kind of store has timers of its own. */
@@ -42,6 +44,7 @@ class EveryWordTest {
     var problems = new Problems();
     assertThat(ScenarioReader.read(SCENARIO, problems)).isPresent();
     assertThat(ScenarioReader.read(IDLE, problems)).isPresent();
+    assertThat(ScenarioReader.read(PODS, problems)).isPresent();
     assertThat(problems.inOrder()).isEmpty();
   }
 
@@ -53,6 +56,7 @@ class EveryWordTest {
             COPY,
             DIRECT,
             EXISTING,
+            KUBERNETES,
             PRODUCTION,
             ZOOKEEPER,
             CONSUL,
@@ -71,6 +75,7 @@ class EveryWordTest {
         tables(RESOURCES.resolve("every-word-address.yaml"), ScenarioReader.schema()).missing();
     assertThat(tables.missing())
         .filteredOn(besideAddress::contains)
+        .filteredOn(tables(PODS, ScenarioReader.schema()).missing()::contains)
         .doesNotContainAnyElementsOf(tables(IDLE, ScenarioReader.schema()).missing());
     assertThat(tables.size()).isGreaterThan(40);
   }
@@ -81,7 +86,15 @@ class EveryWordTest {
     List<String> missing = new ArrayList<>(tables.missing());
     for (Path other :
         List.of(
-            COPY, DIRECT, EXISTING, PRODUCTION, ZOOKEEPER, CONSUL, ZOOKEEPER_COPY, CONSUL_COPY)) {
+            COPY,
+            DIRECT,
+            EXISTING,
+            KUBERNETES,
+            PRODUCTION,
+            ZOOKEEPER,
+            CONSUL,
+            ZOOKEEPER_COPY,
+            CONSUL_COPY)) {
       missing.retainAll(tables(other, EnvironmentReader.schema()).missing());
     }
     assertThat(missing).isEmpty();

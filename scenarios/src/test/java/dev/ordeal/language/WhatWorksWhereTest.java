@@ -50,6 +50,7 @@ class WhatWorksWhereTest {
         "schedule",
         List.of(
             Need.of(new StepAction.Schedule(new StepAction.RestartServer(LEADER), Duration.ZERO))));
+    all.put("rolling-restart", List.of(Need.of(new StepAction.RollingRestart())));
     all.put("reinitialize", List.of(Need.of(new StepAction.Reinitialize(LEADER))));
     all.put("maintenance", List.of(Need.of(new StepAction.Maintenance(true))));
     all.put(

@@ -4,15 +4,25 @@ import dev.ordeal.analysis.Outage;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Takeovers;
 import dev.ordeal.checks.Figure;
+import dev.ordeal.evidence.Event;
 import java.util.Optional;
 
 /**
  * Explains the phases of an outage to readers who do not know their names.
  *
  * @param detectionEnd the event that ended the detection phase
+ * @param router what leads clients to the leader
  */
-record PhaseText(String detectionEnd) {
+record PhaseText(String detectionEnd, String router) {
+  private PhaseText(String detectionEnd) {
+    this(detectionEnd, "proxy");
+  }
+
   static PhaseText of(Run run, Optional<Outage> outage) {
+    if (!run.evidence().list(Event.KubernetesChange.class).isEmpty()) {
+      return new PhaseText(
+          "the old primary was no longer named as the primary in Kubernetes", "Service");
+    }
     Optional<Takeovers.Kind> takeover = outage.flatMap(each -> Takeovers.during(run, each));
     if (takeover.isEmpty()) {
       return withFreeKey(Optional.ofNullable(run.evidence().run().agentTiming().get("ttl")));
@@ -40,7 +50,7 @@ record PhaseText(String detectionEnd) {
       case "detection" -> detectionEnd;
       case "election" -> "a new leader was elected";
       case "promotion" -> "the new leader accepted writes";
-      case "routing" -> "the proxy routed to the new leader";
+      case "routing" -> "the " + router + " routed to the new leader";
       case "client" -> "a client's write succeeded again";
       default -> phase + " ended";
     };

@@ -73,10 +73,10 @@ record ManifestRule(
                     "Each commit waits for a round trip to a standby, and stalls while there is none."))
             .explaining(finding -> finding.harm() == Harm.LOST_WRITES);
     return result
-        .risking(
-            "A failover can lose acknowledged writes",
-            situation.objective().rpo().filter(time -> time == 0).isPresent(),
-            "it needs replicas that are behind")
+        .predicting(
+            Harm.LOST_WRITES,
+            isSynchronous ? StandardFailure.LONE_PRIMARY : StandardFailure.LAGGING_REPLICATION)
+        .warning("A failover can lose acknowledged writes", "it needs replicas that are behind")
         .when(situation.nodes() > 1 && !situation.has(Capability.STRICT_MODE));
   }
 

@@ -18,6 +18,7 @@ final class NoWatchdog implements AdviceRule {
     Optional<Boolean> watchdog = situation.facts().watchdog();
     if (!situation.has(Capability.PATRONI)
         || !situation.has(Capability.REPLICA)
+        || situation.has(Capability.KUBERNETES)
         || watchdog.orElse(false)) {
       return Optional.empty();
     }

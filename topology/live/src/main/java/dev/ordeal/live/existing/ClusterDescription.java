@@ -6,7 +6,6 @@ import dev.ordeal.environment.configuration.PatroniModes;
 import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.MemberNames;
-import dev.ordeal.live.existing.ExistingPlan.Member;
 import dev.ordeal.live.network.Endpoint;
 import java.util.List;
 import java.util.Locale;
@@ -25,14 +24,17 @@ import tools.jackson.databind.json.JsonMapper;
  * @param notes for the user, such as timings that differ from the configured ones
  */
 public record ClusterDescription(
-    SortedMap<String, Member> members, String identity, String settings, List<String> notes) {
+    SortedMap<String, MemberEndpoints> members,
+    String identity,
+    String settings,
+    List<String> notes) {
   private static final String ADVERTISED = "the cluster advertises";
 
   /** Of servers at {@code host:port}, under any agent or none. */
   public static ClusterDescription ofServers(List<String> addresses) {
-    SortedMap<String, Member> members = new TreeMap<>();
+    SortedMap<String, MemberEndpoints> members = new TreeMap<>();
     addresses.forEach(address ->
-        members.put("node" + (members.size() + 1), new Member(address, Optional.empty())));
+        members.put("node" + (members.size() + 1), new MemberEndpoints(address, Optional.empty())));
     return new ClusterDescription(members, "", "agent: { kind: other }\n", List.of());
   }
 
@@ -41,7 +43,7 @@ public record ClusterDescription(
    */
   public static ClusterDescription of(PatroniApi api) {
     JsonNode status = api.get("/patroni", "patroni");
-    SortedMap<String, Member> members = members(api);
+    SortedMap<String, MemberEndpoints> members = members(api);
     String identity =
         "  cluster: "
             + quoted(status.at("/patroni/scope").asString(""))
@@ -58,12 +60,12 @@ public record ClusterDescription(
         agents.notes());
   }
 
-  static SortedMap<String, Member> members(PatroniApi api) {
+  static SortedMap<String, MemberEndpoints> members(PatroniApi api) {
     List<JsonNode> listed = api.get("/cluster", "members").path("members").valueStream().toList();
     var names =
         MemberNames.ofServices(
             listed.stream().map(member -> member.path("name").asString("")).toList());
-    SortedMap<String, Member> members = new TreeMap<>();
+    SortedMap<String, MemberEndpoints> members = new TreeMap<>();
     for (JsonNode member : listed) {
       String name = String.valueOf(names.get(member.path("name").asString("")));
       if (!member.has("host") || !member.has("api_url")) {
@@ -72,7 +74,7 @@ public record ClusterDescription(
       }
       members.put(
           name,
-          new Member(
+          new MemberEndpoints(
               new Endpoint(
                       member.path("host").asString(),
                       member.path("port").asInt(ServicePorts.POSTGRESQL))
@@ -113,8 +115,8 @@ public record ClusterDescription(
    * @throws UnsupportedProject if the host name of a server does not resolve
    */
   public ClusterDescription requireResolvedServers() {
-    SortedMap<String, Member> servers = new TreeMap<>(members);
-    servers.replaceAll((_, member) -> new Member(member.postgresql(), Optional.empty()));
+    SortedMap<String, MemberEndpoints> servers = new TreeMap<>(members);
+    servers.replaceAll((_, member) -> new MemberEndpoints(member.postgresql(), Optional.empty()));
     UnresolvedNames.of(servers)
         .ifPresent(names -> {
           throw new UnsupportedProject(
@@ -134,7 +136,7 @@ public record ClusterDescription(
   public String forDrills(Optional<String> writes) {
     String all =
         members.values().stream()
-            .map(Member::postgresql)
+            .map(MemberEndpoints::postgresql)
             .collect(Collectors.joining(",", "postgresql://", "?target_session_attrs=read-write"));
     return "existing:\n"
         + identity

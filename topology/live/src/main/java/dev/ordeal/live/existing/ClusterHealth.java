@@ -87,7 +87,7 @@ record ClusterHealth(
 
   /** The message of a drill that does not begin because of an {@link #obstacle}. */
   String refusal(String obstacle) {
-    SortedMap<String, ExistingPlan.Member> members = new TreeMap<>();
+    SortedMap<String, MemberEndpoints> members = new TreeMap<>();
     plan.nodes().forEach(node -> members.put(node.value(), addresses.member(node)));
     return UnresolvedNames.of(members)
         .map(names ->

@@ -82,11 +82,38 @@ public final class ExistingEnvironment implements Environment {
   private record Started(ClusterHealth health, Sessions sessions, Optional<DrillFaults> faults) {}
 
   /**
-   * @param cluster with the addresses that its members have now
+   * Of a cluster whose members are located by the caller.
+   *
    * @param writes with the prefix of the tables
    * @param drill empty for an observation
    */
-  public ExistingEnvironment(
+  public static ExistingEnvironment located(
+      EnvironmentPlan plan,
+      World world,
+      Location location,
+      UrlRoute writes,
+      TableRecord record,
+      Optional<DrillActions> drill) {
+    var cluster =
+        new ExistingPlan(
+            Optional.empty(),
+            location.systemIdentifier(),
+            writes.url(),
+            location.reads(),
+            location.members(),
+            List.of());
+    return new ExistingEnvironment(plan, world, cluster, writes, record, drill);
+  }
+
+  /**
+   * @param members as they are now; see {@link #move}
+   */
+  public record Location(
+      Optional<String> systemIdentifier,
+      Optional<DatabaseUrl> reads,
+      SortedMap<String, MemberEndpoints> members) {}
+
+  ExistingEnvironment(
       EnvironmentPlan plan,
       World world,
       ExistingPlan cluster,
@@ -119,7 +146,7 @@ public final class ExistingEnvironment implements Environment {
   }
 
   /** Looks for a member at another address from now on. */
-  public synchronized void move(NodeName node, ExistingPlan.Member now) {
+  public synchronized void move(NodeName node, MemberEndpoints now) {
     if (!addresses.member(node).equals(now)) {
       addresses.moved().put(node, now);
       located.ifPresent(probes -> probes.locate(node));

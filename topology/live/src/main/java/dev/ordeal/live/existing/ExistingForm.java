@@ -113,12 +113,11 @@ public final class ExistingForm implements ClusterForm {
 
   @Override
   public ExistingPlan plan(Values existing) {
-    SortedMap<String, ExistingPlan.Member> members = new TreeMap<>();
+    SortedMap<String, MemberEndpoints> members = new TreeMap<>();
     existing
         .get(MEMBERS, new TreeMap<>())
         .forEach((name, member) ->
-            members.put(
-                name, new ExistingPlan.Member(member.need(POSTGRESQL), member.get(REST_API))));
+            members.put(name, new MemberEndpoints(member.need(POSTGRESQL), member.get(REST_API))));
     return new ExistingPlan(
         existing.get(CLUSTER),
         existing.get(IDENTIFIER),

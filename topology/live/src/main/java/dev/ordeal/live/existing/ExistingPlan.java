@@ -27,19 +27,13 @@ public record ExistingPlan(
     Optional<String> systemIdentifier,
     DatabaseUrl writes,
     Optional<DatabaseUrl> reads,
-    SortedMap<String, Member> members,
+    SortedMap<String, MemberEndpoints> members,
     List<DrillFault> allowed)
     implements Drillable {
   /** Stands for whichever server the route leads to, if no member is known. */
   public static final NodeName ANY_SERVER = new NodeName("database");
 
-  /**
-   * @param postgresql {@code host:port}
-   * @param restApi the URL of Patroni's, without a path
-   */
-  public record Member(String postgresql, Optional<String> restApi) {}
-
-  public Member member(NodeName node) {
+  public MemberEndpoints member(NodeName node) {
     return Objects.requireNonNull(members.get(node.value()));
   }
 
@@ -63,7 +57,7 @@ public record ExistingPlan(
   @Override
   public boolean serves(NodeName member, int purpose) {
     return purpose != ServicePorts.REST
-        || (knowsNodes() && members.values().stream().allMatch(each -> each.restApi.isPresent()));
+        || (knowsNodes() && members.values().stream().allMatch(each -> each.restApi().isPresent()));
   }
 
   @Override
@@ -73,7 +67,9 @@ public record ExistingPlan(
   }
 
   boolean routesToMember() {
-    return members.values().stream().map(Member::postgresql).anyMatch(writes.hosts()::contains);
+    return members.values().stream()
+        .map(MemberEndpoints::postgresql)
+        .anyMatch(writes.hosts()::contains);
   }
 
   @Override

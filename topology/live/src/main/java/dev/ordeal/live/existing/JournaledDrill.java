@@ -45,6 +45,11 @@ public abstract class JournaledDrill extends Drill {
 
   protected abstract void drop(UndoJournal.Entry tables) throws IOException;
 
+  /** Whether what has failed was cut short. */
+  protected boolean mayStillTakeEffect(IOException failure) {
+    return failure instanceof Shell.Failed command && command.isUnfinished;
+  }
+
   @Override
   public final List<String> left() throws IOException {
     return journal.entries().stream().map(UndoJournal.Entry::describe).toList();
@@ -71,7 +76,7 @@ public abstract class JournaledDrill extends Drill {
       journal.add(entry);
       return cause(entry);
     } catch (IOException e) {
-      if (e instanceof Shell.Failed failure && failure.isUnfinished) {
+      if (mayStillTakeEffect(e)) {
         recorded.ifPresent(unfinished::add);
       }
       throw failed(

@@ -18,15 +18,14 @@ import javax.net.ssl.SSLContext;
  * The addresses of the members of a cluster that already runs. No traffic passes Ordeal, so links
  * only name what a cut means.
  */
-record MemberAddresses(
-    ExistingPlan plan, List<Link> links, Map<NodeName, ExistingPlan.Member> moved)
+record MemberAddresses(ExistingPlan plan, List<Link> links, Map<NodeName, MemberEndpoints> moved)
     implements Addresses {
   MemberAddresses(ExistingPlan plan, List<Link> links) {
     this(plan, links, new ConcurrentHashMap<>());
   }
 
   /** Where it is now. */
-  ExistingPlan.Member member(NodeName node) {
+  MemberEndpoints member(NodeName node) {
     return moved.getOrDefault(node, plan.member(node));
   }
 
@@ -41,7 +40,7 @@ record MemberAddresses(
     if (silent.isEmpty()) {
       return List.of();
     }
-    Map<String, ExistingPlan.Member> listed;
+    Map<String, MemberEndpoints> listed;
     try {
       listed =
           nodes.stream()
@@ -55,7 +54,7 @@ record MemberAddresses(
     }
     List<NodeName> found = new ArrayList<>();
     for (NodeName node : silent) {
-      ExistingPlan.Member now = listed.get(node.value());
+      MemberEndpoints now = listed.get(node.value());
       if (now != null && !now.equals(member(node)) && answers(now)) {
         moved.put(node, now);
         found.add(node);
@@ -64,7 +63,7 @@ record MemberAddresses(
     return found;
   }
 
-  private static boolean answers(ExistingPlan.Member member) {
+  private static boolean answers(MemberEndpoints member) {
     try {
       member.restApi().ifPresent(url -> new PatroniApi(url).get("/patroni", "patroni"));
       return true;

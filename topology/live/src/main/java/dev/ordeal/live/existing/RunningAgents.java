@@ -3,7 +3,6 @@ package dev.ordeal.live.existing;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.AgentPlan.Kind;
 import dev.ordeal.environment.plan.EffectiveSettings.AgentTimes;
-import dev.ordeal.live.existing.ExistingPlan.Member;
 import dev.ordeal.yaml.Quantity;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +25,7 @@ record RunningAgents(
    *
    * @throws UnsupportedProject if {@code api} does not answer
    */
-  static RunningAgents of(PatroniApi api, Map<String, Member> members) {
+  static RunningAgents of(PatroniApi api, Map<String, MemberEndpoints> members) {
     Kind asked = api.agent().orElseThrow(() -> unreadable(api, "the status", "/patroni"));
     SortedMap<String, Kind> kinds = new TreeMap<>();
     members.forEach((name, member) ->

@@ -32,7 +32,8 @@ public final class UndoJournal implements AutoCloseable {
    * @param fault empty for tables
    * @param host the machine of {@code member}; on Kubernetes its node, or the operator's Deployment
    * @param peers the servers that {@code member} is cut off from, as {@code host:port}; on
-   *     Kubernetes the UID of the pod, or the number of the operator's replicas
+   *     Kubernetes the UID of the pod, or the number of the operator's replicas, and then the URL
+   *     of the API server
    * @param place of tables; format 1 lacks it
    */
   public record Entry(
@@ -49,10 +50,23 @@ public final class UndoJournal implements AutoCloseable {
           FORMAT, prefix, Optional.empty(), false, "", "", List.of(), Optional.of(place));
     }
 
-    /** Of tables that are found by the URL alone. */
-    public static Entry ofTables(String prefix) {
+    /** Of tables that are found by a URL alone. */
+    public static Entry ofTables(String prefix, String url) {
       return new Entry(
-          FORMAT, prefix, Optional.empty(), false, "", "", List.of(), Optional.empty());
+          FORMAT, prefix, Optional.empty(), false, "", url, List.of(), Optional.empty());
+    }
+
+    /** With one more value. */
+    public Entry with(String value) {
+      return new Entry(
+          schema,
+          id,
+          fault,
+          shipped,
+          member,
+          host,
+          Stream.concat(peers.stream(), Stream.of(value)).toList(),
+          place);
     }
 
     public static Entry of(FaultOrder order, boolean shipped, String host, List<String> values) {

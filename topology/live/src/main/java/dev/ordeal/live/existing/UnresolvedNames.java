@@ -1,6 +1,5 @@
 package dev.ordeal.live.existing;
 
-import dev.ordeal.live.existing.ExistingPlan.Member;
 import dev.ordeal.live.network.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
  */
 record UnresolvedNames(List<String> hosts, List<String> members) {
   /** Of servers and REST APIs; empty if all resolve. */
-  static Optional<UnresolvedNames> of(SortedMap<String, Member> members) {
+  static Optional<UnresolvedNames> of(SortedMap<String, MemberEndpoints> members) {
     List<String> hosts = new ArrayList<>();
     List<String> names = new ArrayList<>();
     members.forEach((name, member) -> {

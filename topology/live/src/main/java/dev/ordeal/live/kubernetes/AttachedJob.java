@@ -2,11 +2,11 @@ package dev.ordeal.live.kubernetes;
 
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.world.DurationText;
-import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ record AttachedJob(Pod pod, ExecWatch stream, JobChannel channel) implements Aut
   }
 
   /**
-   * Creates a Job, away from the members. The caller {@linkplain #remove removes} it, also after a
+   * Creates a Job, away from the members. The caller {@linkplain #end ends} it, also after a
    * failure.
    *
    * @param isAbandoned ends the wait for its start
@@ -89,10 +89,7 @@ record AttachedJob(Pod pod, ExecWatch stream, JobChannel channel) implements Aut
   private static Optional<Pod> running(ApiServer api, String name, boolean isLate, Waiting waiting)
       throws IOException {
     Optional<Pod> pod = pods(api, name).stream().findFirst();
-    JsonNode state =
-        pod.map(api::json)
-            .orElse(MissingNode.getInstance())
-            .at("/status/containerStatuses/0/state");
+    JsonNode state = pod.map(each -> state(api, each)).orElse(MissingNode.getInstance());
     if (state.has("terminated")
         || HOPELESS.matcher(state.at("/waiting/reason").asString("")).matches()) {
       throw new IOException(
@@ -134,7 +131,7 @@ record AttachedJob(Pod pod, ExecWatch stream, JobChannel channel) implements Aut
     try {
       state =
           Optional.ofNullable(api.pod(PodCluster.name(pod)).get())
-              .map(now -> describe(api.json(now).at("/status/containerStatuses/0/state")))
+              .map(now -> describe(state(api, now)))
               .orElse("its pod is gone");
     } catch (KubernetesClientException e) {
       state = ApiServer.reason(e);
@@ -142,21 +139,39 @@ record AttachedJob(Pod pod, ExecWatch stream, JobChannel channel) implements Aut
     return "lost the Job: " + loss.getMessage() + (state.isEmpty() ? "" : " (" + state + ")");
   }
 
-  /**
-   * Waits for a while until a Job is gone. One that has ended removes itself, so a user who may not
-   * delete Jobs needs to wait only.
-   */
-  static void remove(ApiServer api, String name) throws IOException {
-    if (Right.of(api, "delete", "batch", "jobs").lack(api).isEmpty()) {
+  /** Ends a Job that still runs or has not started, by its deadline. It then removes itself. */
+  static void end(ApiServer api, String name) {
+    try {
       api.client
           .batch()
           .v1()
           .jobs()
           .withName(name)
-          .withPropagationPolicy(DeletionPropagation.BACKGROUND)
-          .delete();
+          .patch(ApiServer.MERGE, ApiServer.patch(1, "spec", "activeDeadlineSeconds"));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
     }
-    Patience.holds(Duration.ofSeconds(15), () -> pods(api, name).isEmpty());
+  }
+
+  static void awaitRemoval(ApiServer api, String name) throws IOException {
+    if (!Patience.holds(
+        Duration.ofSeconds(45),
+        () ->
+            api.client.batch().v1().jobs().withName(name).get() == null
+                && pods(api, name).isEmpty())) {
+      throw new IOException("the Job " + name + " is still there");
+    }
+  }
+
+  /** That of Ordeal's container, beside which a service mesh may have put others. */
+  private static JsonNode state(ApiServer api, Pod pod) {
+    return pod.getStatus().getContainerStatuses().stream()
+        .filter(each -> each.getName().equals(JobManifest.CONTAINER))
+        .map(each -> api.json(each.getState()))
+        .findFirst()
+        .orElse(MissingNode.getInstance());
   }
 
   @Override

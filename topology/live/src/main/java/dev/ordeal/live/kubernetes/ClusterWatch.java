@@ -2,22 +2,27 @@ package dev.ordeal.live.kubernetes;
 
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.evidence.Event.KubernetesChange.Aspect;
-import dev.ordeal.live.existing.ExistingPlan;
+import dev.ordeal.live.existing.MemberEndpoints;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +38,7 @@ final class ClusterWatch implements AutoCloseable {
   private final Map<String, Pod> pods = new HashMap<>();
   private final Map<String, EndpointSlice> slices = new HashMap<>();
   private final Map<String, String> reported = new HashMap<>();
+  private final Set<String> overlooked = new HashSet<>();
   private final List<Runnable> ends = new ArrayList<>();
 
   /** Reports nothing until it is started. */
@@ -54,13 +60,13 @@ final class ClusterWatch implements AutoCloseable {
     }
   }
 
-  synchronized SortedMap<String, ExistingPlan.Member> members() {
-    SortedMap<String, ExistingPlan.Member> members = new TreeMap<>();
+  synchronized SortedMap<String, MemberEndpoints> members() {
+    SortedMap<String, MemberEndpoints> members = new TreeMap<>();
     plan.members()
         .forEach(name ->
             members.put(
                 name,
-                new ExistingPlan.Member(
+                new MemberEndpoints(
                     addresses.of(name, port),
                     Optional.of("http://" + addresses.of(name, restPort))
                         .filter(_ -> plan.restApi()))));
@@ -91,6 +97,34 @@ final class ClusterWatch implements AutoCloseable {
     ends.add(
         events.watch(new ListOptionsBuilder().withResourceVersion(now).build(), new Events())
             ::close);
+    var checks = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
+    var _ = checks.scheduleWithFixedDelay(this::confirmAbsences, 1, 1, TimeUnit.SECONDS);
+    ends.add(checks::shutdownNow);
+  }
+
+  /** A watch can fall silent unnoticed, and a member must not count as down on its word alone. */
+  private void confirmAbsences() {
+    Set<String> before = Set.copyOf(overlooked);
+    overlooked.clear();
+    for (String name : plan.members()) {
+      try {
+        if (isAbsent(name)
+            && Optional.ofNullable(cluster.api().pod(name).get())
+                .filter(addresses::mayRun)
+                .isPresent()) {
+          overlooked.add(name);
+        }
+      } catch (KubernetesClientException e) {
+        overlooked.add(name);
+      }
+      if (overlooked.contains(name) && before.contains(name) && isAbsent(name)) {
+        unobservable("the API server did not tell in time where the pod " + name + " runs");
+      }
+    }
+  }
+
+  private synchronized boolean isAbsent(String member) {
+    return addresses.of(member, port).equals(PodAddresses.NOWHERE);
   }
 
   private synchronized void pod(Pod pod, boolean exists) {
@@ -106,7 +140,7 @@ final class ClusterWatch implements AutoCloseable {
     report(Aspect.POD, name, List.of(), exists ? describe(pod) : "deleted");
   }
 
-  private void unobservable(String reason) {
+  private synchronized void unobservable(String reason) {
     if (reported.put(reason, "") == null) {
       job.accept(new JobMessage.Unobservable(reason));
     }

@@ -40,11 +40,24 @@ public final class DeadlineUndo {
   public static void main(String[] arguments) {
     UndoJournal.Entry entry = UndoJournal.Entry.read(Path.of(arguments[1]));
     try (var api = new ApiServer(ClusterAddress.parse(arguments[0]))) {
-      if (entry.fault().equals(Optional.of(DrillFault.DRAIN))) {
-        NodeDraining.uncordon(api, entry);
+      if (entry.peers().getLast().equals(api.client.getMasterUrl().toString())) {
+        end(api, entry);
       } else {
-        new OperatorStopping(api, entry.host(), Duration.ZERO).end(entry);
+        throw new IllegalStateException("the context leads to another API server by now");
       }
+    }
+  }
+
+  /** Whether nothing in the cluster ends that fault. */
+  static boolean ends(DrillFault fault) {
+    return fault == DrillFault.DRAIN || fault == DrillFault.STOP_OPERATOR;
+  }
+
+  static void end(ApiServer api, UndoJournal.Entry entry) {
+    if (entry.fault().equals(Optional.of(DrillFault.DRAIN))) {
+      NodeDraining.uncordon(api, entry);
+    } else {
+      new OperatorStopping(api, entry.host(), Duration.ZERO).end(entry);
     }
   }
 }

@@ -12,7 +12,6 @@ import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.live.existing.DrillActions;
 import dev.ordeal.live.existing.ExistingEnvironment;
-import dev.ordeal.live.existing.ExistingPlan;
 import dev.ordeal.live.existing.OwnTables;
 import dev.ordeal.live.existing.TableRecord;
 import dev.ordeal.live.existing.UndoJournal;
@@ -24,7 +23,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -99,7 +97,7 @@ public final class InsideJob implements Recorder, TableRecord {
                 false,
                 drop(
                     DatabaseUrl.parse(url),
-                    UndoJournal.Entry.ofTables(prefix),
+                    UndoJournal.Entry.ofTables(prefix, url),
                     Duration.ofSeconds(30))));
       } else {
         channel.send(new InsideJob(channel, (JobMessage.Start) task).run(source));
@@ -139,21 +137,11 @@ public final class InsideJob implements Recorder, TableRecord {
   private ExistingEnvironment environment(
       ReadScenario scenario, KubernetesPlan plan, AskedDrill drill) {
     url = plan.writes();
-    return new ExistingEnvironment(
+    return ExistingEnvironment.located(
         scenario.plan(),
         scenario.world(),
-        new ExistingPlan(
-            Optional.empty(),
-            plan.systemIdentifier(),
-            url,
-            plan.reads(),
-            start.members(),
-            plan.allowed()),
-        new UrlRoute(
-            url,
-            start.prefix(),
-            System.getenv(),
-            Map.of("socketFactory", ClientPorts.class.getName())),
+        new ExistingEnvironment.Location(plan.systemIdentifier(), plan.reads(), start.members()),
+        new UrlRoute(url, start.prefix(), System.getenv(), Optional.of(new ClientPorts())),
         this,
         Optional.<DrillActions>of(drill).filter(_ -> !plan.isObserved()));
   }

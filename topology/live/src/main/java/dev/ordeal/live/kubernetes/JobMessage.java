@@ -5,8 +5,8 @@ import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.running.RemoteEnvironment;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.live.existing.DrillActions;
-import dev.ordeal.live.existing.ExistingPlan;
 import dev.ordeal.live.existing.FaultOrder;
+import dev.ordeal.live.existing.MemberEndpoints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ sealed interface JobMessage {
       RemoteEnvironment.Order order,
       String name,
       String prefix,
-      SortedMap<String, ExistingPlan.Member> members,
+      SortedMap<String, MemberEndpoints> members,
       Duration deadline,
       Duration patience,
       long nowNs)
@@ -38,7 +38,7 @@ sealed interface JobMessage {
   /** The first message to a Job that only removes tables. */
   record DropTables(String url, String prefix) implements JobMessage {}
 
-  record Moved(SortedMap<String, ExistingPlan.Member> members) implements JobMessage {}
+  record Moved(SortedMap<String, MemberEndpoints> members) implements JobMessage {}
 
   record Changed(
       Event.KubernetesChange.Aspect aspect, String object, List<String> nodes, String words)

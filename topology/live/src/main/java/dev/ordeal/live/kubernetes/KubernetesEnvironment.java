@@ -9,7 +9,6 @@ import dev.ordeal.environment.running.RemoteEnvironment;
 import dev.ordeal.environment.running.RemoteEnvironment.Order;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.live.existing.DrillActions;
-import dev.ordeal.live.existing.OwnTables;
 import dev.ordeal.live.existing.UndoJournal;
 import dev.ordeal.promises.Capability;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -67,7 +66,7 @@ final class KubernetesEnvironment extends RemoteEnvironment {
                 + "; no fault starts before that is repaired");
       }
     }
-    var tables = UndoJournal.Entry.ofTables(OwnTables.newPrefix(!drill.plan.isObserved()));
+    UndoJournal.Entry tables = drill.newTables();
     try {
       JobMessage.Ended end;
       try (AttachedJob job =
@@ -141,7 +140,7 @@ final class KubernetesEnvironment extends RemoteEnvironment {
       connect(Optional.of(job.channel()));
       watch.start();
       while (true) {
-        switch (job.channel().receive(recorder::record)) {
+        switch (receive(job, recorder)) {
           case JobMessage.Started(var seen, var agent) -> {
             versions.putAll(seen);
             times = agent;
@@ -162,6 +161,16 @@ final class KubernetesEnvironment extends RemoteEnvironment {
       throw new UnsupportedProject(ApiServer.reason(e));
     } finally {
       connect(Optional.empty());
+    }
+  }
+
+  /** Without the Job, no request in progress may go on. */
+  private JobMessage receive(AttachedJob job, Recorder recorder) throws IOException {
+    try {
+      return job.channel().receive(recorder::record);
+    } catch (IOException e) {
+      drill.stop("the Job was lost");
+      throw e;
     }
   }
 

@@ -36,6 +36,9 @@ record NodeCommands(
       throw new IOException(
           "Ordeal's Job runs on its node " + node + " too; the Job needs a node without a member");
     }
+    if (kind == DrillFault.ISOLATE) {
+      PodFault.requireNoSidecar(observer.get());
+    }
     return UndoJournal.Entry.of(order, false, node, List.of(observer.get().getStatus().getPodIP()));
   }
 

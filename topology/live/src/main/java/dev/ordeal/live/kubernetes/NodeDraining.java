@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,7 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Cordons the node of a member, and evicts that member as {@code kubectl drain} would. Other pods
  * stay.
  */
-record NodeDraining(PodCluster cluster, JobSettings settings) implements PodFault {
+record NodeDraining(PodCluster cluster, JobSettings settings, Supplier<Optional<String>> stopReason)
+    implements PodFault {
   /** Only the drill that has cordoned a node uncordons it. */
   private static final String MARK = "ordeal.dev/cordoned-by";
 
@@ -62,7 +64,12 @@ record NodeDraining(PodCluster cluster, JobSettings settings) implements PodFaul
     if (!Patience.holds(
         settings.limit(),
         Duration.ofSeconds(1),
-        () -> PodFault.podOf(api, entry).isEmpty() || api.pod(entry.member()).evict(eviction))) {
+        () -> {
+          if (stopReason.get().isPresent()) {
+            throw new IOException("the drill has ended: " + stopReason.get().get());
+          }
+          return PodFault.podOf(api, entry).isEmpty() || api.pod(entry.member()).evict(eviction);
+        })) {
       throw new IOException(
           "a PodDisruptionBudget did not allow the eviction within `command-limit`");
     }

@@ -38,12 +38,7 @@ final class PodAddresses {
    */
   boolean update(Pod pod) {
     String uid = pod.getMetadata().getUid();
-    boolean mayRun =
-        pod.getStatus().getContainerStatuses().stream()
-            .anyMatch(each ->
-                each.getName().equals(container.apply(pod))
-                    && each.getState() != null
-                    && each.getState().getRunning() != null);
+    boolean mayRun = mayRun(pod);
     boolean hasEnded =
         !mayRun
             && (pod.isMarkedForDeletion()
@@ -56,6 +51,15 @@ final class PodAddresses {
       known.put(PodCluster.name(pod), new Known(uid, host, mayRun));
     }
     return mayOldRun && host.isPresent();
+  }
+
+  /** Whether the kubelet has last reported its server's container to run. */
+  boolean mayRun(Pod pod) {
+    return pod.getStatus().getContainerStatuses().stream()
+        .anyMatch(each ->
+            each.getName().equals(container.apply(pod))
+                && each.getState() != null
+                && each.getState().getRunning() != null);
   }
 
   /** The address of a port of a member, as {@code host:port}. */

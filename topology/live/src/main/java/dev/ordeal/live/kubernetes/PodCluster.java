@@ -22,22 +22,14 @@ record PodCluster(ApiServer api, ClusterOperator operator) {
   }
 
   /**
-   * The caller closes its {@link #api}.
-   *
    * @throws UnsupportedProject if the cluster of {@code plan} is not found
    */
-  static PodCluster open(KubernetesPlan plan) {
-    var api = new ApiServer(plan.address());
-    try {
-      return ApiServer.orRefuse(() -> {
-        var cluster = new PodCluster(api);
-        cluster.identify(plan);
-        return cluster;
-      });
-    } catch (RuntimeException e) {
-      api.close();
-      throw e;
-    }
+  static PodCluster of(ApiServer api, KubernetesPlan plan) {
+    return ApiServer.orRefuse(() -> {
+      var cluster = new PodCluster(api);
+      cluster.identify(plan);
+      return cluster;
+    });
   }
 
   /** In the order of their names. */

@@ -81,6 +81,9 @@ record PodCutting(PodCluster cluster, JobSettings settings, DrillFault kind, Sup
     if (refusal.isPresent()) {
       throw new IOException(refusal.get());
     }
+    if (kind == DrillFault.ISOLATE) {
+      PodFault.requireNoSidecar(observer.get());
+    }
     return PodFault.onPod(order, pod);
   }
 
@@ -163,7 +166,12 @@ record PodCutting(PodCluster cluster, JobSettings settings, DrillFault kind, Sup
         observer.get().getStatus().getPodIP(),
         ClientPorts.RANGE,
         pod.getStatus().getHostIP(),
-        probed.distinct().map(String::valueOf).collect(Collectors.joining(" ")));
+        // Other clients may arrive from the address of the node too.
+        probed
+            .filter(port -> port != cluster.operator().port(pod))
+            .distinct()
+            .map(String::valueOf)
+            .collect(Collectors.joining(" ")));
   }
 
   @Override

@@ -6,15 +6,18 @@ import dev.ordeal.environment.running.Environment;
 import dev.ordeal.live.existing.DrillActions;
 import dev.ordeal.live.existing.FaultOrder;
 import dev.ordeal.live.existing.JournaledDrill;
+import dev.ordeal.live.existing.OwnTables;
 import dev.ordeal.live.existing.UndoJournal;
 import dev.ordeal.world.World;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class PodDrill extends JournaledDrill {
   final KubernetesPlan plan;
   final JobSettings settings;
+  private @Nullable ApiServer api;
   private @Nullable PodCluster cluster;
   private volatile @Nullable Pod observer;
   private volatile boolean hasStoppedOperator;
@@ -40,11 +44,36 @@ final class PodDrill extends JournaledDrill {
   /**
    * Connects when it is first needed, since the undo of the user's commands needs no API server.
    */
+  private synchronized ApiServer api() {
+    if (api == null) {
+      api = new ApiServer(plan.address());
+    }
+    return api;
+  }
+
   synchronized PodCluster cluster() {
     if (cluster == null) {
-      cluster = PodCluster.open(plan);
+      cluster = PodCluster.of(api(), plan);
     }
     return cluster;
+  }
+
+  private String server() {
+    return api().client.getMasterUrl().toString();
+  }
+
+  /** A copy of a cluster has its name and its system identifier, but none of its faults. */
+  private void requireSameServer(UndoJournal.Entry entry) throws IOException {
+    if (!entry.peers().getLast().equals(server())) {
+      throw new IOException(
+          "it is at %s, but the context leads to %s".formatted(entry.peers().getLast(), server()));
+    }
+  }
+
+  UndoJournal.Entry newTables() {
+    return UndoJournal.Entry.ofTables(
+            OwnTables.newPrefix(!plan.isObserved()), plan.writes().toString())
+        .with(server());
   }
 
   @Override
@@ -108,7 +137,7 @@ final class PodDrill extends JournaledDrill {
   private PodFault method(DrillFault kind, boolean isBuiltIn, String operator) {
     Supplier<Pod> job = () -> Objects.requireNonNull(observer);
     return isBuiltIn
-        ? PodFault.builtIn(kind, cluster(), settings, operator, job)
+        ? PodFault.builtIn(kind, cluster(), settings, operator, job, this::stopReason)
         : new NodeCommands(this::cluster, settings, kind, job, journal);
   }
 
@@ -123,13 +152,14 @@ final class PodDrill extends JournaledDrill {
                 order.kind(),
                 !settings.own().containsKey(order.kind()),
                 settings.operator().orElse(""))
-            .entry(order));
+            .entry(order)
+            .with(server()));
   }
 
   @Override
   protected DrillActions.Caused cause(UndoJournal.Entry fault) throws IOException {
     DrillFault kind = fault.fault().orElseThrow();
-    if (kind == DrillFault.DRAIN || kind == DrillFault.STOP_OPERATOR) {
+    if (DeadlineUndo.ends(kind)) {
       DeadlineUndo.arm(cluster().api().address, settings, fault, journal.file(fault));
     }
     if (kind == DrillFault.STOP_OPERATOR) {
@@ -141,7 +171,16 @@ final class PodDrill extends JournaledDrill {
   @Override
   protected void end(UndoJournal.Entry fault) throws IOException {
     ApiServer.checked(() -> {
-      method(fault).end(fault);
+      DrillFault kind = fault.fault().orElseThrow();
+      if (fault.shipped()) {
+        requireSameServer(fault);
+      }
+      if (DeadlineUndo.ends(kind)) {
+        // The cluster may have no pod by now.
+        DeadlineUndo.end(api(), fault);
+      } else {
+        method(fault).end(fault);
+      }
       return fault;
     });
   }
@@ -149,19 +188,32 @@ final class PodDrill extends JournaledDrill {
   @Override
   protected void drop(UndoJournal.Entry tables) throws IOException {
     ApiServer.checked(() -> {
-      AttachedJob.remove(cluster().api(), AttachedJob.name(tables.id()));
+      requireSameServer(tables);
+      String name = AttachedJob.name(tables.id());
+      AttachedJob.end(api(), name);
       if (!gone.contains(tables)) {
-        dropByJob(tables.id());
+        dropByJob(tables, name + "-undo");
+        gone.add(tables);
       }
+      AttachedJob.awaitRemoval(api(), name);
       return tables;
     });
   }
 
-  private void dropByJob(String prefix) throws IOException {
-    String name = AttachedJob.name(prefix) + "-undo";
-    AttachedJob.remove(cluster().api(), name);
+  /** A request without an answer may have arrived. */
+  @Override
+  protected boolean mayStillTakeEffect(IOException failure) {
+    return super.mayStillTakeEffect(failure)
+        || failure.getCause() instanceof TimeoutException
+        || (failure.getCause() instanceof KubernetesClientException request
+            && request.getCode() / 100 != 4);
+  }
+
+  private void dropByJob(UndoJournal.Entry tables, String name) throws IOException {
+    AttachedJob.end(api(), name);
+    AttachedJob.awaitRemoval(api(), name);
     try (var job = AttachedJob.start(cluster(), settings, name, () -> false)) {
-      job.channel().send(new JobMessage.DropTables(plan.writes().toString(), prefix));
+      job.channel().send(new JobMessage.DropTables(tables.host(), tables.id()));
       while (true) {
         if (job.channel().receive(_ -> {}) instanceof JobMessage.Ended end) {
           if (end.leftover().isPresent()) {
@@ -171,14 +223,15 @@ final class PodDrill extends JournaledDrill {
         }
       }
     } finally {
-      AttachedJob.remove(cluster().api(), name);
+      AttachedJob.end(api(), name);
+      AttachedJob.awaitRemoval(api(), name);
     }
   }
 
   @Override
   protected synchronized void unlock() throws IOException {
-    if (cluster != null) {
-      cluster.api().close();
+    if (api != null) {
+      api.close();
     }
     journal.close();
   }

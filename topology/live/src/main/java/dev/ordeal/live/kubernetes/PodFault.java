@@ -34,11 +34,12 @@ interface PodFault {
       PodCluster cluster,
       JobSettings settings,
       String operator,
-      Supplier<Pod> observer) {
+      Supplier<Pod> observer,
+      Supplier<Optional<String>> stopReason) {
     return switch (kind) {
       case STOP, KILL, KILL_SERVER -> new PodKilling(cluster, settings, kind);
       case ISOLATE, CUT_API -> new PodCutting(cluster, settings, kind, observer);
-      case DRAIN -> new NodeDraining(cluster, settings);
+      case DRAIN -> new NodeDraining(cluster, settings, stopReason);
       case STOP_OPERATOR -> new OperatorStopping(cluster.api(), operator, settings.limit());
       default -> throw new IllegalArgumentException("`" + kind.word() + "` has no built-in method");
     };
@@ -53,6 +54,18 @@ interface PodFault {
   /** The pod of such an entry, unless it was replaced. */
   static Optional<Pod> podOf(ApiServer api, UndoJournal.Entry entry) {
     return api.samePod(entry.member(), entry.peers().getFirst());
+  }
+
+  /**
+   * A proxy in the Job's pod would open the clients' connections again, from ports that a cut
+   * spares.
+   */
+  static void requireNoSidecar(Pod observer) throws IOException {
+    if (observer.getSpec().getContainers().size() + observer.getSpec().getInitContainers().size()
+        > 1) {
+      throw new IOException(
+          "a sidecar in the Job would let its clients pass; turn the injection off in `labels`");
+    }
   }
 
   /** The first of these rights that the user lacks. */

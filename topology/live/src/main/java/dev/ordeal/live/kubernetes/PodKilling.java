@@ -4,8 +4,11 @@ import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.live.existing.DrillActions;
 import dev.ordeal.live.existing.FaultOrder;
 import dev.ordeal.live.existing.UndoJournal;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,7 +64,7 @@ record PodKilling(PodCluster cluster, JobSettings settings, DrillFault kind) imp
   public DrillActions.Caused cause(UndoJournal.Entry entry) throws IOException {
     ApiServer api = cluster.api();
     if (kind == DrillFault.STOP) {
-      api.pod(entry.member()).delete();
+      delete(entry);
       if (!Patience.holds(settings.deadline(), () -> PodFault.podOf(api, entry).isEmpty())) {
         throw new IOException("the pod was still terminating at the `deadline`");
       }
@@ -89,6 +92,25 @@ record PodKilling(PodCluster cluster, JobSettings settings, DrillFault kind) imp
             kind == DrillFault.KILL
                 ? "the kubelet restarts the container"
                 : "the agent starts the server"));
+  }
+
+  /** A repeated request must not delete the next pod of that name. */
+  private void delete(UndoJournal.Entry entry) {
+    ApiServer api = cluster.api();
+    try {
+      api.client.raw(
+          "/api/v1/namespaces/%s/pods/%s".formatted(api.address.namespace(), entry.member()),
+          "DELETE",
+          new DeleteOptionsBuilder()
+              .withNewPreconditions()
+              .withUid(entry.peers().getFirst())
+              .endPreconditions()
+              .build());
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+        throw e;
+      }
+    }
   }
 
   @Override

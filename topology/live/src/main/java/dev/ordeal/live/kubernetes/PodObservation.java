@@ -31,9 +31,14 @@ public final class PodObservation {
    */
   public static Drill begin(ClusterDiscovery cluster, Consumer<String> report) throws IOException {
     Path folder = folder(cluster.address());
+    Path file = folder.resolve(FILE);
+    if (Files.exists(file) && ClusterForms.sectionOfOriginal(file, new Problems()).isPresent()) {
+      try (PodDrill earlier = read(file, open(folder))) {
+        earlier.undoAll(report);
+      }
+    }
     UndoJournal journal = open(folder);
-    PodDrill drill = read(AtomicFile.save(folder.resolve(FILE), cluster.forObservation()), journal);
-    drill.undoAll(report);
+    PodDrill drill = read(AtomicFile.save(file, cluster.forObservation()), journal);
     drill.confirm();
     return drill;
   }

@@ -5,6 +5,7 @@ import dev.ordeal.environment.drill.Drill;
 import dev.ordeal.environment.drill.DrillTarget;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.live.existing.UndoJournal;
+import dev.ordeal.yaml.Quantity;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ record PodTarget(KubernetesPlan cluster, JobSettings settings) implements DrillT
   public String risk(DrillFault fault) {
     if (settings.own().containsKey(fault) && fault == DrillFault.ISOLATE) {
       return "your command cuts a Kubernetes node off with all its pods, also those of others; commits that no replica has are lost"
-          + latestEnd();
+          + endByTimer();
     }
     return PodRisks.of(fault)
         + settings
@@ -39,7 +40,17 @@ record PodTarget(KubernetesPlan cluster, JobSettings settings) implements DrillT
             .filter(_ -> fault == DrillFault.STOP_OPERATOR)
             .map(name -> "; its Deployment is " + name)
             .orElse("")
-        + (PodRisks.isMomentary(fault) ? "" : latestEnd());
+        + (PodRisks.isMomentary(fault)
+            ? ""
+            : DeadlineUndo.ends(fault) || settings.own().containsKey(fault)
+                ? endByTimer()
+                : latestEnd());
+  }
+
+  private String endByTimer() {
+    return " (a timer on this machine ends it after "
+        + Quantity.text(deadline())
+        + " at the latest)";
   }
 
   @Override
@@ -66,8 +77,8 @@ record PodTarget(KubernetesPlan cluster, JobSettings settings) implements DrillT
           settings.file()
               + ":1:1: a drill needs `kubernetes.system-identifier`; add the result of `select system_identifier from pg_control_system()`");
     }
-    PodCluster found = PodCluster.open(cluster);
-    try (var _ = found.api()) {
+    try (var api = new ApiServer(cluster.address())) {
+      PodCluster found = PodCluster.of(api, cluster);
       for (DrillFault fault :
           faults.stream().distinct().filter(each -> !settings.own().containsKey(each)).toList()) {
         Optional<String> refusal = ApiServer.orRefuse(() -> refusal(found, fault));
@@ -82,7 +93,8 @@ record PodTarget(KubernetesPlan cluster, JobSettings settings) implements DrillT
   private Optional<String> refusal(PodCluster found, DrillFault fault) throws IOException {
     return fault.isOperation()
         ? new PodOperations(found, cluster, settings, Optional::empty).refusal(fault)
-        : PodFault.builtIn(fault, found, settings, settings.operator().orElse(""), Pod::new)
+        : PodFault.builtIn(
+                fault, found, settings, settings.operator().orElse(""), Pod::new, Optional::empty)
             .refusal();
   }
 

@@ -40,6 +40,10 @@ final class AnsweringTargets {
   /** One line for each thing that cannot be observed, with the consequence. */
   List<String> notes(LeaderSource source) {
     List<String> notes = new ArrayList<>();
+    // Kubernetes reports the leader and the route, and the agents have no store of their own there.
+    if (plan.offers(Capability.KUBERNETES)) {
+      return notes;
+    }
     if (source != LeaderSource.STORE) {
       notes.add(
           "the leader key cannot be read, so the leader is %s; the phases detection, election and promotion are unknown"

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +43,21 @@ final class ConnectionBudget {
   private final Map<Endpoint, Long> pingedNs = new HashMap<>();
   private final Map<Endpoint, Long> reactedNs = new HashMap<>();
   private final Map<Endpoint, List<Thread>> hungLogins = new HashMap<>();
+  private final SocketFactory sockets;
   private boolean isLoggingIn;
   private boolean isStalled;
   private @Nullable Connection latest;
+
+  ConnectionBudget() {
+    this(SocketFactory.getDefault());
+  }
+
+  /**
+   * @param sockets those that the logins use
+   */
+  ConnectionBudget(SocketFactory sockets) {
+    this.sockets = sockets;
+  }
 
   /**
    * @throws SQLTimeoutException if the login was not admitted, or did not end, within {@code limit}
@@ -109,7 +122,7 @@ final class ConnectionBudget {
     Thread.ofVirtual()
         .name("ping " + endpoint)
         .start(() -> {
-          if (Ping.reacts(endpoint, PING_LIMIT)) {
+          if (Ping.reacts(sockets, endpoint, PING_LIMIT)) {
             reacted(endpoint);
           }
         });

@@ -86,7 +86,7 @@ public final class JdbcSessions implements Sessions {
       UrlRoute writes, UrlRoute reads, List<NodeName> nodes, Addresses addresses, Login direct) {
     Map<Entry, ConnectionBudget> budgets = new ConcurrentHashMap<>();
     Function<Entry, ConnectionBudget> budgetOf =
-        entry -> budgets.computeIfAbsent(entry, _ -> new ConnectionBudget());
+        entry -> budgets.computeIfAbsent(entry, _ -> writes.newBudget());
     var sessions =
         new JdbcSessions(
             entry ->

@@ -2,10 +2,10 @@ package dev.ordeal.live.sessions;
 
 import dev.ordeal.live.network.Endpoint;
 import java.io.IOException;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import javax.net.SocketFactory;
 
 /**
  * Finds out whether an address reacts, without using a connection slot: PostgreSQL and poolers
@@ -19,7 +19,14 @@ public final class Ping {
 
   /** A refusal and an unknown name are reactions too: a login would fail at once. */
   public static boolean reacts(Endpoint endpoint, Duration limit) {
-    try (var socket = new Socket()) {
+    return reacts(SocketFactory.getDefault(), endpoint, limit);
+  }
+
+  /**
+   * @param sockets those of the login that follows, since a fault may treat others differently
+   */
+  static boolean reacts(SocketFactory sockets, Endpoint endpoint, Duration limit) {
+    try (var socket = sockets.createSocket()) {
       // A reset makes a proxy drop its session, even if the server is silent.
       socket.setSoLinger(true, 0);
       socket.setSoTimeout((int) limit.toMillis());

@@ -31,8 +31,8 @@ public final class UrlRoute {
   private final List<Endpoint> endpoints;
   private final Map<String, String> properties;
   private final PasswordFile passwords;
-  private final Map<String, String> ofClients;
-  private final ConnectionBudget ownQueries = new ConnectionBudget();
+  private final Optional<UnconnectedSockets> sockets;
+  private final ConnectionBudget ownQueries;
 
   /**
    * @param prefix that of Ordeal's tables
@@ -43,18 +43,19 @@ public final class UrlRoute {
   }
 
   public UrlRoute(DatabaseUrl given, String prefix, Map<String, String> variables) {
-    this(given, prefix, variables, Map.of());
+    this(given, prefix, variables, Optional.empty());
   }
 
   /**
-   * @param ofClients properties of the driver that {@link #direct} connections do not have
+   * @param sockets for the connections through the URL, but not for {@link #direct} ones
    */
   public UrlRoute(
       DatabaseUrl given,
       String prefix,
       Map<String, String> variables,
-      Map<String, String> ofClients) {
-    this.ofClients = ofClients;
+      Optional<UnconnectedSockets> sockets) {
+    this.sockets = sockets;
+    ownQueries = budget(sockets);
     Path home = Path.of(variables.getOrDefault("HOME", System.getProperty("user.home")));
     try {
       url = given.with(variables);
@@ -84,7 +85,7 @@ public final class UrlRoute {
 
   /** Another route to the same tables. */
   public UrlRoute at(DatabaseUrl other) {
-    return new UrlRoute(other, prefix(), System.getenv(), ofClients);
+    return new UrlRoute(other, prefix(), System.getenv(), sockets);
   }
 
   /** With what the variables add. */
@@ -142,6 +143,15 @@ public final class UrlRoute {
         });
   }
 
+  /** For connections through the URL. */
+  ConnectionBudget newBudget() {
+    return budget(sockets);
+  }
+
+  private static ConnectionBudget budget(Optional<UnconnectedSockets> sockets) {
+    return sockets.map(ConnectionBudget::new).orElseGet(ConnectionBudget::new);
+  }
+
   HostList hosts(ConnectionBudget budget) {
     HostList.Target target =
         switch (url.options().getOrDefault(DatabaseUrl.TARGET, "any")) {
@@ -151,7 +161,13 @@ public final class UrlRoute {
           default -> HostList.Target.REPLICA;
         };
     return new HostList(
-        endpoints, target, login(database(), ofClients, _ -> budget), HostList::endsLibpqSearch);
+        endpoints,
+        target,
+        login(
+            database(),
+            sockets.map(own -> Map.of("socketFactory", own.getClass().getName())).orElse(Map.of()),
+            _ -> budget),
+        HostList::endsLibpqSearch);
   }
 
   /** The first column of the rows of these statements, on one new connection. */

@@ -48,10 +48,10 @@ class RunningClusterTest {
               {"name": "db3", "host": "127.0.0.1", "port": 3, "api_url": "%s/patroni"}]}
             """
                 .formatted(moved, silent));
-    SortedMap<String, ExistingPlan.Member> members = new TreeMap<>();
+    SortedMap<String, MemberEndpoints> members = new TreeMap<>();
     Map.of("db1", listing, "db2", silent, "db3", silent)
-        .forEach((name, url) ->
-            members.put(name, new ExistingPlan.Member("127.0.0.1:1", Optional.of(url))));
+        .forEach(
+            (name, url) -> members.put(name, new MemberEndpoints("127.0.0.1:1", Optional.of(url))));
     var addresses =
         new MemberAddresses(
             new ExistingPlan(

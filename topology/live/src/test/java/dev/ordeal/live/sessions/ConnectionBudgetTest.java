@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -46,6 +48,23 @@ class ConnectionBudgetTest {
     react();
     budget.open(endpoint, LONG, this::logIn);
     assertThat(logins).hasValue(1);
+  }
+
+  @Test
+  void a_cut_that_spares_other_sockets_causes_no_login_that_hangs() {
+    react();
+    var cut =
+        new UnconnectedSockets() {
+          @Override
+          public Socket createSocket() throws IOException {
+            throw new SocketTimeoutException();
+          }
+        };
+
+    assertThatThrownBy(() -> new ConnectionBudget(cut).open(endpoint, SHORT, this::logIn))
+        .isInstanceOf(SQLTimeoutException.class);
+
+    assertThat(logins).hasValue(0);
   }
 
   @Test
