@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.environment.UnsupportedProject;
-import dev.ordeal.environment.plan.ClusterForms;
 import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.environment.plan.EnvironmentReader;
 import dev.ordeal.live.sessions.MockServer;
@@ -71,10 +70,7 @@ class UsersServerTest {
               route.direct("shop"),
               new RouteProbes(RealWorld.of(1), new OwnTables(route)));
 
-      assertThat(
-              health.obstacle(
-                  ExistingForm.commands(
-                      file, ClusterForms.sectionOfOriginal(file, new Problems()).orElseThrow())))
+      assertThat(health.obstacle())
           .hasValue("could not read the system identifier of db1: permission denied");
     }
   }
