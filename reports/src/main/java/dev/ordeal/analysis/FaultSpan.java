@@ -89,11 +89,11 @@ public record FaultSpan(
   }
 
   /**
-   * When it began to act. A command does so while it runs, and is marked as applied only
+   * When it began to act. A command or a drain does so while it runs, and is marked as applied only
    * afterwards.
    */
   public long firstEffectNs() {
-    return fault.equals("exec") || fault.equals("sql") ? askedNs : startNs();
+    return List.of("exec", "sql", "drain").contains(fault) ? askedNs : startNs();
   }
 
   /** {@code power-off node1}; many targets are abbreviated. */

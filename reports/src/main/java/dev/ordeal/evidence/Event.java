@@ -509,7 +509,8 @@ public sealed interface Event {
    * The API server of Kubernetes reported a change. The time is that of its arrival.
    *
    * @param object the name of the pod, Service or cluster
-   * @param nodes for a leader, the member that is named; for endpoints, the ready ones
+   * @param nodes for a leader, the member that is named; for endpoints, the ready ones; for a pod,
+   *     itself if it is ready
    */
   record KubernetesChange(long atNs, Aspect aspect, String object, List<String> nodes, String words)
       implements Event {

@@ -72,6 +72,11 @@ class KubernetesIT {
   })
   void every_failure_takes_effect_and_is_undone(String namespace, String mode) throws Exception {
     kubernetes.use(namespace, mode);
+    // By default, each restart of the primary would wait three minutes for Ordeal's sessions.
+    kubernetes.shell(
+        "[ $1 = patroni ] || cluster kubectl -n $1 patch cluster shop --type merge -p \"$2\"",
+        namespace,
+        "{\"spec\": {\"smartShutdownTimeout\": 20}}");
     String before = kubernetes.inventory(namespace);
     Path runs = folder.resolve(namespace + "-" + mode);
 

@@ -4,6 +4,7 @@ import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.WriteSpan;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Event.KubernetesChange.Aspect;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.Role;
 import dev.ordeal.pages.run.Stretch.Kind;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Builds the lanes of a run's timeline below those of its clients: faults, proxies, nodes, store.
@@ -41,8 +43,14 @@ final class Lanes {
     List<Lane> all = new ArrayList<>();
     all.add(new Lane("faults", lanes.faults(spacing)));
     run.evidence().run().proxies().forEach(proxy -> all.add(lanes.proxy(proxy)));
+    List<Stretch> service = lanes.reported(Aspect.ENDPOINTS, _ -> true, Kind.ROUTES);
+    if (!service.isEmpty()) {
+      all.add(new Lane("Service", List.of(service)));
+    }
     run.evidence().run().nodes().forEach(node -> all.add(lanes.node(node)));
-    all.add(new Lane("store", List.of(lanes.store())));
+    if (service.isEmpty()) {
+      all.add(new Lane("store", List.of(lanes.store())));
+    }
     return all;
   }
 
@@ -78,7 +86,37 @@ final class Lanes {
             .filter(span -> span.node().equals(node))
             .map(span -> acceptsWrites(span))
             .toList();
-    return new Lane(node, List.of(leaderKey, commits, roles(node)));
+    List<Stretch> pod = reported(Aspect.POD, node::equals, Kind.ANSWERS);
+    return new Lane(
+        node,
+        pod.isEmpty()
+            ? List.of(leaderKey, commits, roles(node))
+            : List.of(leaderKey, commits, roles(node), pod));
+  }
+
+  /**
+   * The states of an object in Kubernetes.
+   *
+   * @param serving that of a state in which some member is ready
+   */
+  private List<Stretch> reported(Aspect aspect, Predicate<String> object, Kind serving) {
+    List<Event.KubernetesChange> changes =
+        run.evidence()
+            .of(Event.KubernetesChange.class)
+            .filter(change -> change.aspect() == aspect && object.test(change.object()))
+            .toList();
+    List<Stretch> states = new ArrayList<>();
+    for (int i = 0; i < changes.size(); i++) {
+      Event.KubernetesChange change = changes.get(i);
+      long toNs = i + 1 < changes.size() ? changes.get(i + 1).atNs() : run.endNs();
+      states.add(
+          Stretch.of(
+              change.atNs(),
+              toNs,
+              change.nodes().isEmpty() ? Kind.CLOSED : serving,
+              change.words()));
+    }
+    return states;
   }
 
   /**

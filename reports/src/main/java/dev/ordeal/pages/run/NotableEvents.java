@@ -5,6 +5,7 @@ import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.TargetText;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Event.KubernetesChange.Aspect;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.OperationKind;
 import java.util.HashSet;
@@ -96,7 +97,9 @@ final class NotableEvents {
                           .map("command ended with status %d"::formatted)
                           .orElse("command did not finish"),
                       command.output().strip()));
-      case Event.KubernetesChange change ->
+      // The other changes are states of lanes.
+      case Event.KubernetesChange change
+          when change.aspect() == Aspect.EVENT || change.aspect() == Aspect.LEADER ->
           of(event, "kubernetes", change.object() + ": " + change.words());
       case Event.Note note -> of(event, "run", note.words());
       case Event.RunEnded ended ->

@@ -137,7 +137,11 @@ final class ClusterWatch implements AutoCloseable {
     } else if (isOldHidden) {
       unobservable("the pod " + name + " was replaced before its kubelet had confirmed its end");
     }
-    report(Aspect.POD, name, List.of(), exists ? describe(pod) : "deleted");
+    report(
+        Aspect.POD,
+        name,
+        exists && PodCluster.isReady(pod) ? List.of(name) : List.of(),
+        "pod " + (exists ? describe(pod) : "deleted"));
   }
 
   private synchronized void unobservable(String reason) {

@@ -26,6 +26,8 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -39,6 +41,7 @@ public final class InsideJob implements Recorder, TableRecord {
 
   private static final Duration FAREWELL = Duration.ofMinutes(1);
 
+  private final PodEffects effects = new PodEffects();
   private final JobChannel channel;
   private final JobMessage.Start start;
   private final long zeroNs;
@@ -110,7 +113,7 @@ public final class InsideJob implements Recorder, TableRecord {
   private JobMessage.Ended run(ScenarioSource source) {
     Optional<ExistingEnvironment> created = Optional.empty();
     Optional<Exception> failure = Optional.empty();
-    try {
+    try (var releases = Executors.newSingleThreadScheduledExecutor()) {
       ReadScenario scenario = source.read(start.order(), start.name());
       var plan = (KubernetesPlan) scenario.plan().kind();
       var drill = new AskedDrill(channel, plan, start);
@@ -119,9 +122,16 @@ public final class InsideJob implements Recorder, TableRecord {
       scenario.run(
           environment,
           this,
-          () ->
-              channel.send(
-                  new JobMessage.Started(environment.versions(), environment.settings().agent())),
+          () -> {
+            channel.send(
+                new JobMessage.Started(environment.versions(), environment.settings().agent()));
+            var _ =
+                releases.scheduleWithFixedDelay(
+                    () -> effects.releaseStandbys(environment.probes(), plan.nodes()),
+                    2,
+                    2,
+                    TimeUnit.SECONDS);
+          },
           interrupt ->
               Thread.ofPlatform().daemon().start(() -> listen(environment, drill, interrupt)));
     } catch (IOException | RuntimeException e) {
@@ -182,6 +192,7 @@ public final class InsideJob implements Recorder, TableRecord {
   public void record(Event event) {
     if (!isAlone) {
       channel.send(event);
+      effects.after(event).ifPresent(fact -> channel.send(new Event.Note(nowNs(), fact)));
     }
   }
 
