@@ -48,7 +48,8 @@ class ManualTest {
 
   private static final Path PRODUCTION = HOME.resolve("docs/production.md");
   private static final Path DRILLS = HOME.resolve("docs/drills.md");
-  private static final Path BUSY = HOME.resolve("docs/busy-database.md");
+  private static final Path KUBERNETES = HOME.resolve("docs/kubernetes.md");
+ private static final Path BUSY = HOME.resolve("docs/busy-database.md");
   private static final Path APPLICATIONS = HOME.resolve("docs/applications.md");
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
   private static final Pattern CODE = Pattern.compile("(?ms)^```yaml\n.*?^```$|`[^`\n]+`");
@@ -61,6 +62,14 @@ class ManualTest {
 
   private static final String WITH_ADDRESS =
       "environment: { based-on: three-nodes, route: direct, virtual-address: on }\n";
+
+  private static final String ON_KUBERNETES = """
+      scenario: on Kubernetes
+      environment: every-word-kubernetes
+      workload: { writes: 50/s }
+      promises: { leaders-at-once: { at-most: 1 } }
+      steps:
+      """;
 
   /** What every promise needs to see something. */
   private static final String ALL_CLIENTS =
@@ -84,9 +93,7 @@ class ManualTest {
             COPIES,
             STORES,
             PRODUCTION,
-            BUSY,
-            APPLICATIONS)) {
-      String text = Files.readString(page);
+            BUSY, KUBERNETES, APPLICATIONS)) { String text = Files.readString(page);
       List<MatchResult> examples = EXAMPLE.matcher(text).results().toList();
       assertThat(examples).isNotEmpty();
       for (MatchResult example : examples) {
@@ -173,6 +180,7 @@ class ManualTest {
     missing.retainAll(missing(EnvironmentReader.schema(), PRODUCTION));
     missing.retainAll(missing(EnvironmentReader.schema(), BUSY));
     missing.retainAll(missing(EnvironmentReader.schema(), DRILLS));
+ missing.retainAll(missing(EnvironmentReader.schema(), KUBERNETES));
     assertThat(missing).isEmpty();
   }
 
@@ -182,8 +190,10 @@ class ManualTest {
         .filter(EnvironmentReader::declaresOne)
         .isPresent()) {
       EnvironmentReader.read("example", inRunFolder(), example, problems);
-    } else {
-      ScenarioReader.read("example", completed(example), EnvironmentLibrary.shipped(), problems);
+    } else if (example.contains("- stop-operator:")) {
+      
+      ScenarioReader.read("example", ON_KUBERNETES + example, EnvironmentLibrary.beside(EveryWordTest.RESOURCES), problems);
+    } else { ScenarioReader.read("example", completed(example), EnvironmentLibrary.shipped(), problems);
     }
     return problems.inOrder().stream().map(Problem::message).toList();
   }

@@ -64,7 +64,8 @@ public record FailureScenarios(
             .replace("promises:\n", "  - wait: 2s\npromises:\n")
             .replace("${FAILOVER}", time(patience()))
             .replace("${LEASE}", time(timings.ttl() + timings.loopWait()))
-            .replace("${CYCLE}", time(timings.loopWait() + 5))
+            .replace("${ABSENCE}", time(absence()))
+.replace("${CYCLE}", time(timings.loopWait() + 5))
             .replace("${CLOSING}", time(closing))
             .replace("${IDLE}", time(idleTime()))
             .replace("${CHECK}", time(checkTime()))
@@ -121,6 +122,11 @@ public record FailureScenarios(
         : timings.failover() + timings.retryTimeout() + ALLOWANCE;
   }
 
+  /** Long enough for any lease in the API server to expire; that of CloudNativePG lasts 15 s. */
+  private double absence() {
+    return plan.agent().kind() == AgentPlan.Kind.OTHER ? 45 : timings.ttl() + timings.loopWait();
+  }
+
   private String entry() {
     return plan.writeLinks().stream()
         .map(Link::destination)
@@ -167,7 +173,7 @@ public record FailureScenarios(
           case ISOLATED_PRIMARY -> failover + 5;
           case STORE_OUTAGE, LONG_REPLICA_OUTAGE -> timings.ttl() + cycle;
           case OPERATOR_ABSENT -> 30 + failover;
-          case API_OUTAGE -> timings.ttl() + 2 * cycle + 5;
+          case API_OUTAGE -> absence() + 5;
           case POD_DELETED, POD_KILLED, NODE_DRAINED, REPLICA_KILLED -> 10 + cycle;
           case ROLLING_RESTART -> 20.0 * plan.nodes().size();
           case FULL_DISK, LONE_PRIMARY -> patience();

@@ -41,7 +41,10 @@ table inet $table {
 END
 
 # Shows the effect, also in a pod that sends nothing by itself.
-timeout 0.1 bash -c ': <>"/dev/tcp/$KUBERNETES_SERVICE_HOST/$KUBERNETES_SERVICE_PORT"' 2>/dev/null || true
-if nft list counter inet "$table" dropped | grep -q 'packets [1-9]'; then exit; fi
+timeout 5 bash -c ': <>"/dev/tcp/$KUBERNETES_SERVICE_HOST/$KUBERNETES_SERVICE_PORT"' &>/dev/null &
+while [ $SECONDS -lt 10 ]; do
+  if [[ $(nft list counter inet "$table" dropped) =~ packets\ [1-9] ]]; then exit; fi
+  sleep 0.02
+done
 echo "the rules drop no packet"
 exit 1
