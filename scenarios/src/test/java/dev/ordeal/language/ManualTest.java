@@ -49,7 +49,7 @@ class ManualTest {
   private static final Path PRODUCTION = HOME.resolve("docs/production.md");
   private static final Path DRILLS = HOME.resolve("docs/drills.md");
   private static final Path KUBERNETES = HOME.resolve("docs/kubernetes.md");
- private static final Path BUSY = HOME.resolve("docs/busy-database.md");
+  private static final Path BUSY = HOME.resolve("docs/busy-database.md");
   private static final Path APPLICATIONS = HOME.resolve("docs/applications.md");
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
   private static final Pattern CODE = Pattern.compile("(?ms)^```yaml\n.*?^```$|`[^`\n]+`");
@@ -63,7 +63,8 @@ class ManualTest {
   private static final String WITH_ADDRESS =
       "environment: { based-on: three-nodes, route: direct, virtual-address: on }\n";
 
-  private static final String ON_KUBERNETES = """
+  private static final String ON_KUBERNETES =
+      """
       scenario: on Kubernetes
       environment: every-word-kubernetes
       workload: { writes: 50/s }
@@ -93,7 +94,10 @@ class ManualTest {
             COPIES,
             STORES,
             PRODUCTION,
-            BUSY, KUBERNETES, APPLICATIONS)) { String text = Files.readString(page);
+            BUSY,
+            KUBERNETES,
+            APPLICATIONS)) {
+      String text = Files.readString(page);
       List<MatchResult> examples = EXAMPLE.matcher(text).results().toList();
       assertThat(examples).isNotEmpty();
       for (MatchResult example : examples) {
@@ -180,7 +184,7 @@ class ManualTest {
     missing.retainAll(missing(EnvironmentReader.schema(), PRODUCTION));
     missing.retainAll(missing(EnvironmentReader.schema(), BUSY));
     missing.retainAll(missing(EnvironmentReader.schema(), DRILLS));
- missing.retainAll(missing(EnvironmentReader.schema(), KUBERNETES));
+    missing.retainAll(missing(EnvironmentReader.schema(), KUBERNETES));
     assertThat(missing).isEmpty();
   }
 
@@ -191,9 +195,14 @@ class ManualTest {
         .isPresent()) {
       EnvironmentReader.read("example", inRunFolder(), example, problems);
     } else if (example.contains("- stop-operator:")) {
-      
-      ScenarioReader.read("example", ON_KUBERNETES + example, EnvironmentLibrary.beside(EveryWordTest.RESOURCES), problems);
-    } else { ScenarioReader.read("example", completed(example), EnvironmentLibrary.shipped(), problems);
+
+      ScenarioReader.read(
+          "example",
+          ON_KUBERNETES + example,
+          EnvironmentLibrary.beside(EveryWordTest.RESOURCES),
+          problems);
+    } else {
+      ScenarioReader.read("example", completed(example), EnvironmentLibrary.shipped(), problems);
     }
     return problems.inOrder().stream().map(Problem::message).toList();
   }

@@ -65,7 +65,7 @@ public record FailureScenarios(
             .replace("${FAILOVER}", time(patience()))
             .replace("${LEASE}", time(timings.ttl() + timings.loopWait()))
             .replace("${ABSENCE}", time(absence()))
-.replace("${CYCLE}", time(timings.loopWait() + 5))
+            .replace("${CYCLE}", time(timings.loopWait() + 5))
             .replace("${CLOSING}", time(closing))
             .replace("${IDLE}", time(idleTime()))
             .replace("${CHECK}", time(checkTime()))

@@ -1,6 +1,7 @@
 package dev.ordeal.live.kubernetes;
 
 import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.evidence.Event.KubernetesChange.Aspect;
 import dev.ordeal.live.existing.MemberEndpoints;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -68,7 +69,7 @@ final class ClusterWatch implements AutoCloseable {
                 name,
                 new MemberEndpoints(
                     addresses.of(name, port),
-                    Optional.of("http://" + addresses.of(name, restPort))
+                    Optional.of(ConnectionSecurity.NONE.url(addresses.of(name, restPort)))
                         .filter(_ -> plan.restApi()))));
     return members;
   }

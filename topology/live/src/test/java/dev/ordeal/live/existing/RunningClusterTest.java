@@ -109,16 +109,23 @@ class RunningClusterTest {
 
   @Test
   void the_record_of_a_fault_on_kubernetes_opens(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("1.json"),
-        """
-        {"schema":2,"id":"2c36efd53676","fault":"STOP_OPERATOR","shipped":true,"member":"operator",\
-        "host":"system/operator","peers":["1","https://198.18.160.10:6443/"]}""");
+    Path file =
+        Files.writeString(
+            folder.resolve("1.json"),
+            """
+            {"schema":2,"id":"2c36efd53676","fault":"STOP_OPERATOR","shipped":true,"member":"operator",\
+            "host":"system/operator","peers":["1","https://198.18.160.10:6443/"]}\
+            """);
 
     var order = new FaultOrder("2c36efd53676", DrillFault.STOP_OPERATOR, "operator", List.of());
-    assertThat(UndoJournal.Entry.read(file)).isEqualTo(UndoJournal.Entry.of(order, true, "system/operator", List.of("1")).with("https://198.18.160.10:6443/"));
+    assertThat(UndoJournal.Entry.read(file))
+        .isEqualTo(
+            UndoJournal.Entry.of(order, true, "system/operator", List.of("1"))
+                .with("https://198.18.160.10:6443/"));
   }
 
-  @Test void a_switchover_is_planned_only_if_every_agent_accepts_the_client() throws IOException {
+  @Test
+  void a_switchover_is_planned_only_if_every_agent_accepts_the_client() throws IOException {
     String accepting = serve(400, "");
     requireChecks(DrillFault.SWITCHOVER, accepting, accepting);
     String locked = serve(401, "no auth header received");
