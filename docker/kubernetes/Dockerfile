@@ -14,6 +14,8 @@ RUN apt-get -q update \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt/*
 COPY --from=java /opt/java /opt/java
 COPY lib /opt/ordeal/lib
+# For simulated shards of a certification.
+COPY library /opt/ordeal/scenarios/library
 COPY own /opt/ordeal/own
 ENV LC_ALL=C.UTF-8
 USER 65532

@@ -26,6 +26,7 @@ guess_needs() {
       -h | --help | -V | --version | --from | --from=* | [Ss]imulated | --world=[Ss]imulated) needs=nothing ;;
     esac
     if describes_running_cluster . "${argument#--environment=}"; then echo running-cluster && return; fi
+    if [[ $1 == assess && -f $argument ]] && grep -qs '^apiVersion:.*postgresql\.cnpg\.io/' -- "$argument"; then needs=nothing; fi
     # The option overrides the environment of a scenario.
     if [[ -f $argument && " $* " != *" --environment"* ]]; then
       name=$(sed -n "s/^environment: *[\"']\{0,1\}\([^\"'#]*[^\"'# ]\).*/\1/p" <"$argument")

@@ -34,7 +34,7 @@ spec:
           command: ["bash", "-c"]
           args:
             - |
-              exec /opt/java/bin/java -cp '/opt/ordeal/own/*:/opt/ordeal/lib/*' dev.ordeal.cli.Ordeal \
+              exec /opt/java/bin/java -Dordeal.home=/opt/ordeal -cp '/opt/ordeal/own/*:/opt/ordeal/lib/*' dev.ordeal.cli.Ordeal \
                 certify /objective/objective.yaml --world simulated \
                 --shard "$((JOB_COMPLETION_INDEX + 1))/20" --seed "$SEED" --folder "shard-$JOB_COMPLETION_INDEX"
           resources:

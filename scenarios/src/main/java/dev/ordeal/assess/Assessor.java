@@ -377,7 +377,9 @@ public final class Assessor {
         Optional.of(
             new Assessment.Forecasts(
                 request.depth() == Depth.REVIEW,
-                plan.offers(Capability.MANAGED_SETTINGS),
+                // A manifest has all but the times.
+                plan.offers(Capability.MANAGED_SETTINGS)
+                    || (subject.isManifest() && request.objective().rto().isEmpty()),
                 review.forecasts(),
                 review.advisedForecasts())),
         change,

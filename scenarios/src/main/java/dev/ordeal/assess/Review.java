@@ -163,7 +163,7 @@ final class Review {
   List<Forecast> advisedForecasts() {
     Set<String> followed =
         entries.stream()
-            .filter(each -> !each.advice.settings().isEmpty())
+            .filter(each -> !each.advice.settings().isEmpty() || Rules.areForManifest(asIs))
             .map(each -> each.rule.name())
             .collect(Collectors.toSet());
     List<Forecast> after = forecasts(advised, followed);

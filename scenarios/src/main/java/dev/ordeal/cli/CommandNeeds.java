@@ -85,7 +85,11 @@ enum CommandNeeds {
                   : call.hasMatchedOption("--start") ? CONTAINERS : NOTHING);
       case "up" -> ofInput(files, List.of());
       case "assess" ->
-          ofInput(files.stream().filter(CommandNeeds::isEnvironment).toList(), List.of());
+          files.stream().anyMatch(file -> is(UserFile.Kind.MANIFEST, file))
+              ? Optional.of(NOTHING)
+              : ofInput(
+                  files.stream().filter(file -> is(UserFile.Kind.ENVIRONMENT, file)).toList(),
+                  List.of());
       default ->
           ofInput(
               values(call, ChosenEnvironment.OPTION).stream()
@@ -105,9 +109,9 @@ enum CommandNeeds {
     return call.hasMatchedOption(option) ? call.matchedOption(option).stringValues() : List.of();
   }
 
-  private static boolean isEnvironment(String file) {
+  private static boolean is(UserFile.Kind kind, String file) {
     return UserFile.read(Path.of(file), new Problems())
-        .filter(found -> found.kind() == UserFile.Kind.ENVIRONMENT)
+        .filter(found -> found.kind() == kind)
         .isPresent();
   }
 

@@ -41,6 +41,21 @@ class ManifestReviewTest {
         .isOne();
   }
 
+  @Test
+  void without_an_rto_the_manifest_decides() throws IOException {
+    Path file = Files.writeString(folder.resolve("cluster.yaml"), SOUND);
+
+    assertThat(
+            Called.with(
+                    "assess",
+                    file.toString(),
+                    "--plan",
+                    "--rpo=0",
+                    "--runs=" + folder.resolve("runs"))
+                .exitCode())
+        .isZero();
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -48,6 +63,7 @@ class ManifestReviewTest {
         "instances: 3.*1 } } | instances: 1 | single-instance | 1",
         "synchronous: .*1 } | parameters: {} | asynchronous-instances | 1",
         "number: 1 | number: 1, dataDurability: preferred | asynchronous-instances | 1",
+        "number: 1 } | number: 1 }, parameters: { synchronous_commit: local } | unsafe-parameters | 1",
         "instances: 3 | instances: 2 | no-spare-instance | 1",
         "required | preferred | shared-node | 3",
         "required | required, enablePodAntiAffinity: false | shared-node | 3",
@@ -75,6 +91,15 @@ class ManifestReviewTest {
         review(SOUND.replace("instances: 3", "instances: 1"), "--plan"),
         "commits would wait for 1 of 0 replicas");
     assertRefused(review(SOUND + "---\n" + SOUND, "--plan"), "several clusters");
+    assertRefused(
+        review(SOUND + "  replica: { enabled: true, source: other }\n", "--plan"),
+        "a replica cluster");
+    assertRefused(
+        review(SOUND + "  replica: { primary: other, source: other }\n", "--plan"),
+        "a replica cluster");
+    assertRefused(
+        review(SOUND.replace("kind: Cluster", "kind: Pooler"), "--plan"),
+        "no YAML document of this file is a `Cluster`");
     assertRefused(review(SOUND, "--quick"), "a manifest can only be reviewed");
   }
 

@@ -54,6 +54,17 @@ public final class ClusterManifest {
           "invalid number of instances",
           "set `spec.instances` to a number from 1 to 9");
     }
+    String primary = spec.at("/replica/primary").asString("");
+    if (spec.at("/replica/enabled")
+        .asBoolean(
+            !primary.isEmpty()
+                && !primary.equals(
+                    spec.at("/replica/self").asString(file.json("metadata.name").asString(""))))) {
+      return problems.none(
+          file.position("spec.replica"),
+          "this is a replica cluster, which takes no writes",
+          "review the manifest of its source");
+    }
     if (standbys < 0 || standbys >= instances) {
       return problems.none(
           file.position("spec.instances"),

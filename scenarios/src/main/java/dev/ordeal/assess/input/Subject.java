@@ -150,6 +150,7 @@ public record Subject(
             file -> file.json(file.kind() == Kind.PATRONI ? "scope" : "metadata.name").asString(""))
         .filter(scope -> !scope.isBlank())
         .findFirst()
+        .or(plan.kind()::clusterName)
         .or(() -> Optional.of(plan.name()).filter(_ -> !isDerived() && !isAdopted));
   }
 
@@ -159,6 +160,11 @@ public record Subject(
         .filter(each -> each.failures().contains(failure))
         .map(UnappliedSetting::setting)
         .toList();
+  }
+
+  /** Whether it is known only from the manifest of a CloudNativePG cluster. */
+  public boolean isManifest() {
+    return !UserFile.ofKind(files, Kind.MANIFEST).isEmpty();
   }
 
   /** Whether its environment was derived from the files of Patroni and HAProxy. */

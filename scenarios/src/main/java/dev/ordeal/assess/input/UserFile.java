@@ -34,6 +34,8 @@ public record UserFile(
     Path path, String text, Kind kind, Optional<LocatedNode> root, List<Section> sections) {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("^[^#]*?(\\{\\{.*}}|\\{%.*%}|<%[=\\s-])");
+  private static final Pattern KUBERNETES_OBJECT =
+      Pattern.compile("(?m)^apiVersion:|\"apiVersion\" *:");
   private static final Pattern HAPROXY_SECTION =
       Pattern.compile("(?m)^\\s*(listen|backend|frontend)[ \\t]+[^:\\s]");
 
@@ -90,7 +92,9 @@ public record UserFile(
         return problems.none(
             new Position(file, i + 1, found.start(1) + 1),
             "this is a template with placeholders",
-            "use the rendered file from one of your servers");
+            KUBERNETES_OBJECT.matcher(text).find()
+                ? "use the output of `helm template`"
+                : "use the rendered file from one of your servers");
       }
     }
     List<String> manifests = ClusterManifest.in(text);
@@ -100,6 +104,12 @@ public record UserFile(
     }
     if (!manifests.isEmpty()) {
       return PatroniYaml.read(file, manifests.getFirst(), problems).map(_ -> Kind.MANIFEST);
+    }
+    if (KUBERNETES_OBJECT.matcher(text).find()) {
+      return problems.none(
+          new Position(file, 1, 1),
+          "no YAML document of this file is a `Cluster` of CloudNativePG",
+          "use the output of `kubectl get cluster NAME -o yaml`");
     }
     Optional<PatroniFile> patroni = root.flatMap(PatroniFile::of);
     if (patroni.isPresent() && syntax.isEmpty()) {

@@ -11,6 +11,8 @@ import dev.ordeal.promises.Capability;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -23,13 +25,14 @@ import tools.jackson.databind.node.MissingNode;
 record ManifestRule(
     String name, String page, BiFunction<Situation, JsonNode, Optional<RuleResult>> rule)
     implements AdviceRule {
-  private static final String UNTESTED = "only a drill on the running cluster can show it";
+  private static final String UNTESTED = "a manifest is only reviewed";
 
   static List<AdviceRule> all() {
     return List.of(
         new ManifestRule("single-instance", "replication", ManifestRule::instances),
         new ManifestRule("asynchronous-instances", "replication", ManifestRule::asynchronous),
         new ManifestRule("no-spare-instance", "replication", ManifestRule::noSpare),
+        new ManifestRule("unsafe-parameters", "postgresql_conf", ManifestRule::parameters),
         new ManifestRule("shared-node", "scheduling", ManifestRule::antiAffinity),
         new ManifestRule("no-disruption-budget", "kubernetes_upgrade", ManifestRule::budget),
         new ManifestRule("failover-delay", "failover", ManifestRule::delay),
@@ -69,7 +72,10 @@ record ManifestRule(
                     isSynchronous
                         ? "commits do not wait while no standby is available"
                         : "replication is asynchronous",
-                    "Set `spec.postgresql.synchronous: { method: any, number: 1, dataDurability: required }`.",
+                    "Set `spec.postgresql.synchronous: { method: any, number: 1, dataDurability: required }`"
+                        + (spec.path("maxSyncReplicas").asInt(0) > 0
+                            ? ", and remove `minSyncReplicas` and `maxSyncReplicas`."
+                            : "."),
                     "Each commit waits for a round trip to a standby, and stalls while there is none."))
             .explaining(finding -> finding.harm() == Harm.LOST_WRITES);
     return result
@@ -92,6 +98,27 @@ record ManifestRule(
             situation.nodes() > 1
                 && situation.has(Capability.STRICT_MODE)
                 && !situation.hasSpareStandby());
+  }
+
+  private static Optional<RuleResult> parameters(Situation situation, JsonNode spec) {
+    List<String> unsafe =
+        Stream.of("synchronous_commit", "fsync", "full_page_writes")
+            .filter(name ->
+                spec.at("/postgresql/parameters/" + name)
+                    .asString("")
+                    .matches(
+                        "(?i)off|false|no|0"
+                            + (situation.has(Capability.SYNCHRONOUS_MODE) ? "|local" : "")))
+            .toList();
+    String names = unsafe.stream().collect(Collectors.joining("`, `", "`", "`"));
+    return RuleResult.of(
+            new Advice(
+                "the setting of " + names + " gives up durability",
+                "Remove " + names + " from `spec.postgresql.parameters`.",
+                "Commits take longer."))
+        .predicting(Harm.LOST_WRITES, StandardFailure.POWER_LOSS)
+        .warning("A failure can lose acknowledged writes", UNTESTED)
+        .when(!unsafe.isEmpty());
   }
 
   private static Optional<RuleResult> antiAffinity(Situation situation, JsonNode spec) {
@@ -156,10 +183,7 @@ record ManifestRule(
                 "the isolation check is off",
                 "Remove `spec.probes.liveness.isolationCheck.enabled: false`.",
                 "A primary that reaches neither the API server nor the other instances is restarted."))
-        .risking(
-            "A primary that is cut off can go on accepting writes beside its successor",
-            true,
-            UNTESTED)
+        .predicting(Harm.TWO_PRIMARIES, StandardFailure.ISOLATED_PRIMARY)
         .when(situation.nodes() > 1 && isOff(spec, "/probes/liveness/isolationCheck/enabled"));
   }
 

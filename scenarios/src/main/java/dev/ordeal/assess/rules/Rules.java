@@ -17,9 +17,12 @@ public final class Rules {
 
   /** Those that concern a cluster. On Kubernetes, only CloudNativePG is not Patroni. */
   public static List<AdviceRule> of(Situation situation) {
-    return situation.has(Capability.KUBERNETES) && !situation.isConfigurable()
-        ? ManifestRule.all()
-        : forAgents();
+    return areForManifest(situation) ? ManifestRule.all() : forAgents();
+  }
+
+  /** Whether the advice is for a manifest, in which Ordeal makes no change itself. */
+  public static boolean areForManifest(Situation situation) {
+    return situation.has(Capability.KUBERNETES) && !situation.isConfigurable();
   }
 
   /**

@@ -124,7 +124,7 @@ public final class ExistingEnvironment implements Environment {
     this.world = world;
     this.record = record;
     this.drill = drill;
-    addresses = new MemberAddresses(cluster, LinkList.of(plan));
+    addresses = new MemberAddresses(cluster, LinkList.of(plan), plan.offers(Capability.KUBERNETES));
     tables = new OwnTables(writes);
     reads = cluster.reads().map(writes::at).orElse(writes);
     names = new AgentNames(plan, addresses);
@@ -175,9 +175,11 @@ public final class ExistingEnvironment implements Environment {
               .formatted(
                   route,
                   OwnTables.reason(e),
-                  LoginAdvice.concernsPassword(e)
-                      ? "check the URL, and PGPASSWORD or ~/.pgpass (mode 0600)"
-                      : LoginAdvice.onTls(e).orElse("check the URL")));
+                  plan.offers(Capability.KUBERNETES)
+                      ? "check the user, the database and the Secret, and any NetworkPolicy"
+                      : LoginAdvice.concernsPassword(e)
+                          ? "check the URL, and PGPASSWORD or ~/.pgpass (mode 0600)"
+                          : LoginAdvice.onTls(e).orElse("check the URL")));
     }
     versions.put("postgresql", server.getLast());
     // A pooler may know the database under another name.

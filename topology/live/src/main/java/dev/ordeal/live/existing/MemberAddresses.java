@@ -17,11 +17,18 @@ import javax.net.ssl.SSLContext;
 /**
  * The addresses of the members of a cluster that already runs. No traffic passes Ordeal, so links
  * only name what a cut means.
+ *
+ * @param areOwn whether each is known to be that of its member alone, as the address of a pod is
  */
-record MemberAddresses(ExistingPlan plan, List<Link> links, Map<NodeName, MemberEndpoints> moved)
+record MemberAddresses(
+    ExistingPlan plan, List<Link> links, boolean areOwn, Map<NodeName, MemberEndpoints> moved)
     implements Addresses {
   MemberAddresses(ExistingPlan plan, List<Link> links) {
-    this(plan, links, new ConcurrentHashMap<>());
+    this(plan, links, false);
+  }
+
+  MemberAddresses(ExistingPlan plan, List<Link> links, boolean areOwn) {
+    this(plan, links, areOwn, new ConcurrentHashMap<>());
   }
 
   /** Where it is now. */
@@ -98,10 +105,18 @@ record MemberAddresses(ExistingPlan plan, List<Link> links, Map<NodeName, Member
     return PatroniApi.verifiesHosts();
   }
 
-  /** An address may be virtual or translated, so servers are told apart by their start times. */
+  /**
+   * The address of a host may be virtual or translated, so those are told apart by their start
+   * times.
+   */
   @Override
   public Optional<String> memberAt(String address) {
-    return Optional.empty();
+    List<String> found =
+        plan.members().keySet().stream()
+            .filter(name ->
+                areOwn && !address.startsWith("127.") && of(new NodeName(name)).equals(address))
+            .toList();
+    return found.stream().filter(_ -> found.size() == 1).findFirst();
   }
 
   @Override

@@ -23,7 +23,7 @@ interface ClusterOperator {
                 .or(() -> PatroniPods.ofStatefulSet(api)))
         .orElseThrow(() ->
             new UnsupportedProject(
-                "the namespace `%s` has no CloudNativePG cluster, Patroni cluster or StatefulSet named `%s`; check both names, and the context"
+                "there is no CloudNativePG cluster, Patroni cluster or StatefulSet %s/%s; check the namespace, the name and the context"
                     .formatted(api.address.namespace(), api.address.name())));
   }
 

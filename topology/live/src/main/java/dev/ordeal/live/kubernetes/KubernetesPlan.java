@@ -54,6 +54,11 @@ public record KubernetesPlan(
   }
 
   @Override
+  public Optional<String> clusterName() {
+    return Optional.of(address.name());
+  }
+
+  @Override
   public boolean takesReads() {
     return reads.isPresent();
   }

@@ -108,6 +108,27 @@ class RunningClusterTest {
   }
 
   @Test
+  void only_the_present_address_of_a_pod_tells_which_member_has_answered() {
+    var members =
+        new TreeMap<>(Map.of("shop-1", new MemberEndpoints("198.18.0.1:5432", Optional.empty())));
+    var cluster =
+        new ExistingPlan(
+            Optional.empty(),
+            Optional.empty(),
+            DatabaseUrl.parse("host=shop"),
+            Optional.empty(),
+            members,
+            List.of());
+    var pods = new MemberAddresses(cluster, List.of(), true);
+
+    assertThat(new MemberAddresses(cluster, List.of()).memberAt("198.18.0.1")).isEmpty();
+    assertThat(pods.memberAt("198.18.0.1")).hasValue("shop-1");
+    pods.moved().put(new NodeName("shop-1"), new MemberEndpoints("127.0.0.1:1", Optional.empty()));
+    assertThat(pods.memberAt("198.18.0.1")).isEmpty();
+    assertThat(pods.memberAt("127.0.0.1")).isEmpty();
+  }
+
+  @Test
   void the_record_of_a_fault_on_kubernetes_opens(@TempDir Path folder) throws IOException {
     Path file =
         Files.writeString(

@@ -104,6 +104,11 @@ public sealed interface EnvironmentKind permits EnvironmentKind.Built, ComposePl
     return Optional.empty();
   }
 
+  /** The name of the cluster where it runs, if the environment is known by that. */
+  default Optional<String> clusterName() {
+    return Optional.empty();
+  }
+
   /** Empty if faults need no permission. */
   default Optional<AllowedFaults> allowedFaults() {
     return Optional.empty();
