@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The base of the tests on a real Kubernetes with four nodes. */
 abstract class OnKubernetes {
 
+  private static final boolean HAS_CGROUP_V1 = Files.isDirectory(Path.of("/sys/fs/cgroup/memory"));
   static final Duration RECOVERY = Duration.ofMinutes(8);
   static final String ISOLATION = "cut: { between: leader, and: everything-else, by: silence }";
 
@@ -34,16 +35,14 @@ abstract class OnKubernetes {
 
   @BeforeAll
   static void start() throws Exception {
-    assumeTrue(
-        Files.isDirectory(Path.of("/sys/fs/cgroup/memory")), "the test cluster needs cgroup v1");
+    assumeTrue(HAS_CGROUP_V1, "the test cluster needs cgroup v1");
     kubernetes = new TestKubernetes(folder);
   }
 
   @AfterAll
   static void stop() throws Exception {
-    if (kubernetes != null) {
+    if (HAS_CGROUP_V1) {
       kubernetes.close();
-      kubernetes = null;
     }
   }
 

@@ -44,7 +44,8 @@ final class TestKubernetes implements AutoCloseable {
     keys = Path.of(shell("cluster kubeconfig")).resolveSibling("");
     wasUp = !shell("docker ps --quiet --filter label=dev.ordeal.kubernetes=test").isEmpty();
     if (!wasUp) {
-      shell("cluster up");
+      // A start that fails must leave no node behind.
+      shell("cluster up || { cluster down; exit 1; }");
     }
   }
 
