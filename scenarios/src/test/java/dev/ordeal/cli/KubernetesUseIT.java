@@ -38,7 +38,8 @@ class KubernetesUseIT extends OnKubernetes {
                 .toArray(String[]::new))) {
       ordeal.awaitPrinted("watching", RECOVERY);
       kubernetes.shell(
-          "cluster kubectl -n patroni delete pod $(database primary patroni); database synchronous patroni");
+          "cluster kubectl -n patroni delete pod $(database primary patroni); database synchronous"
+              + " patroni");
       ordeal.interrupt();
       assertThat(ordeal.await(RECOVERY)).as(ordeal.printed()).isZero();
       assertThat(ordeal.printed()).contains("Every promise held").doesNotContain("warning");
@@ -106,7 +107,10 @@ class KubernetesUseIT extends OnKubernetes {
         rows =
             kubernetes
                 .shell(
-                    "database sql patroni <<'END'\nselect format('select writer || '' '' || number from %I', relname) from pg_class where relname ~ '^ordeal.*_append$' \\gexec\nEND")
+                    "database sql patroni <<'END'\n"
+                        + "select format('select writer || '' '' || number from %I', relname) from"
+                        + " pg_class where relname ~ '^ordeal.*_append$' \\gexec\n"
+                        + "END")
                 .lines()
                 .toList();
         assertThat(ordeal.await(RECOVERY)).as(ordeal.printed()).isZero();

@@ -63,14 +63,16 @@ class ManifestReviewTest {
         "instances: 3.*1 } } | instances: 1 | single-instance | 1",
         "synchronous: .*1 } | parameters: {} | asynchronous-instances | 1",
         "number: 1 | number: 1, dataDurability: preferred | asynchronous-instances | 1",
-        "number: 1 } | number: 1 }, parameters: { synchronous_commit: local } | unsafe-parameters | 1",
+        "number: 1 } | number: 1 }, parameters: { synchronous_commit: local } | unsafe-parameters |"
+            + " 1",
         "instances: 3 | instances: 2 | no-spare-instance | 1",
         "required | preferred | shared-node | 3",
         "required | required, enablePodAntiAffinity: false | shared-node | 3",
         "storage: .*Gi } | enablePDB: false | no-disruption-budget | 3",
         "storage: .*Gi } | failoverDelay: 10 | failover-delay | 3",
         "storage: .*Gi } | failoverDelay: 60 | failover-delay | 1",
-        "storage: .*Gi } | probes: { liveness: { isolationCheck: { enabled: false } } } | no-isolation-check | 1"
+        "storage: .*Gi } | probes: { liveness: { isolationCheck: { enabled: false } } } |"
+            + " no-isolation-check | 1"
       })
   void each_rule_finds_its_weakness(String pattern, String replacement, String rule, int exitCode)
       throws IOException {

@@ -29,7 +29,8 @@ record PsqlLoop(TestKubernetes kubernetes, String namespace) {
 
   void start() throws IOException, InterruptedException {
     kubernetes.shell(
-        "cluster kubectl -n $1 create -f - <<<\"$2\"; cluster kubectl -n $1 wait --for condition=Ready pod/psql",
+        "cluster kubectl -n $1 create -f - <<<\"$2\"; cluster kubectl -n $1 wait --for"
+            + " condition=Ready pod/psql",
         namespace,
         POD);
   }

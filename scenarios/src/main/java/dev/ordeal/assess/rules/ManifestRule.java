@@ -72,11 +72,13 @@ record ManifestRule(
                     isSynchronous
                         ? "commits do not wait while no standby is available"
                         : "replication is asynchronous",
-                    "Set `spec.postgresql.synchronous: { method: any, number: 1, dataDurability: required }`"
+                    "Set `spec.postgresql.synchronous: { method: any, number: 1, dataDurability:"
+                        + " required }`"
                         + (spec.path("maxSyncReplicas").asInt(0) > 0
                             ? ", and remove `minSyncReplicas` and `maxSyncReplicas`."
                             : "."),
-                    "Each commit waits for a round trip to a standby, and stalls while there is none."))
+                    "Each commit waits for a round trip to a standby, and stalls while there is"
+                        + " none."))
             .explaining(finding -> finding.harm() == Harm.LOST_WRITES);
     return result
         .predicting(
@@ -136,7 +138,8 @@ record ManifestRule(
                 isOff
                     ? "the anti-affinity of the pods is off"
                     : "the anti-affinity of the pods is only preferred",
-                "Set `spec.affinity: { enablePodAntiAffinity: true, podAntiAffinityType: required }`.",
+                "Set `spec.affinity: { enablePodAntiAffinity: true, podAntiAffinityType: required"
+                    + " }`.",
                 "A pod stays pending unless a node without another instance can take it."))
         .warning(
             "One node can fail with all instances on it",
@@ -182,7 +185,8 @@ record ManifestRule(
             new Advice(
                 "the isolation check is off",
                 "Remove `spec.probes.liveness.isolationCheck.enabled: false`.",
-                "A primary that reaches neither the API server nor the other instances is restarted."))
+                "A primary that reaches neither the API server nor the other instances is"
+                    + " restarted."))
         .predicting(Harm.TWO_PRIMARIES, StandardFailure.ISOLATED_PRIMARY)
         .when(situation.nodes() > 1 && isOff(spec, "/probes/liveness/isolationCheck/enabled"));
   }

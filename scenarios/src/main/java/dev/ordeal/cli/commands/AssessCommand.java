@@ -291,7 +291,8 @@ public final class AssessCommand extends Subcommand {
         if (!options.isReview()) {
           throw invalidInput(
               paths.getFirst()
-                  + ": a manifest can only be reviewed; add --plan, or drill the running cluster after `ordeal adopt kubernetes:NAMESPACE/NAME`");
+                  + ": a manifest can only be reviewed; add --plan, or drill the running cluster"
+                  + " after `ordeal adopt kubernetes:NAMESPACE/NAME`");
         }
         yield ClusterManifest.subject(files.getFirst(), folder, problems);
       }

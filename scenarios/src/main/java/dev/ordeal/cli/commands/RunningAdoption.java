@@ -30,7 +30,8 @@ final class RunningAdoption {
       split = ",",
       paramLabel = "FAULT",
       description =
-          "On Kubernetes: the faults to switch on, or `all` for those that need no command of yours.")
+          "On Kubernetes: the faults to switch on, or `all` for those that need no command of"
+              + " yours.")
   private List<String> allowed = List.of();
 
   /**

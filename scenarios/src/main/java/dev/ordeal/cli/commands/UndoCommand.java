@@ -35,7 +35,8 @@ public final class UndoCommand extends Subcommand {
       if (observations.isEmpty()) {
         throw invalidInput(
             TerminalText.line(target)
-                + ": no observation of it is recorded for this user; for a drill, name its environment file");
+                + ": no observation of it is recorded for this user; for a drill, name its"
+                + " environment file");
       }
       return undo(observations.get());
     }

@@ -41,7 +41,8 @@ public final class KubernetesOptions {
   public void requireAbsent(List<String> errors) {
     if (Stream.of(image, user, database, secret).anyMatch(Objects::nonNull)) {
       errors.add(
-          "--image, --user, --database and --secret are only for Kubernetes; name the cluster as kubernetes:NAMESPACE/NAME");
+          "--image, --user, --database and --secret are only for Kubernetes; name the cluster as"
+              + " kubernetes:NAMESPACE/NAME");
     }
   }
 
@@ -52,7 +53,8 @@ public final class KubernetesOptions {
     ClusterAddress address = ClusterAddress.parse(cluster);
     if (image == null) {
       throw new UnsupportedProject(
-          "--image: Ordeal measures from a Job in the cluster; build its image with `docker/kubernetes/job-image IMAGE`, and name it here");
+          "--image: Ordeal measures from a Job in the cluster; build its image with"
+              + " `docker/kubernetes/job-image IMAGE`, and name it here");
     }
     return ClusterDiscovery.of(
         address,

@@ -71,7 +71,8 @@ final class ApiServer implements AutoCloseable {
     }
     if (context.isEmpty() && System.getenv("KUBERNETES_SERVICE_HOST") == null) {
       throw new UnsupportedProject(
-          "there is no current Kubernetes context; set KUBECONFIG, or write kubernetes:CONTEXT/NAMESPACE/NAME");
+          "there is no current Kubernetes context; set KUBECONFIG, or write"
+              + " kubernetes:CONTEXT/NAMESPACE/NAME");
     }
     config.setNamespace(wanted.namespace());
     config.setRequestRetryBackoffLimit(3);

@@ -24,9 +24,11 @@ final class PodRisks {
     return switch (fault) {
       case STOP -> "a pod is deleted with its grace period; all its sessions end";
       case KILL ->
-          "all processes of a pod's database container are killed; commits that no replica has may be lost";
+          "all processes of a pod's database container are killed; commits that no replica has may"
+              + " be lost";
       case POWER_OFF ->
-          "a Kubernetes node fails with all its pods, also those of others; commits that no replica has may be lost";
+          "a Kubernetes node fails with all its pods, also those of others; commits that no replica"
+              + " has may be lost";
       case ISOLATE -> "a pod is cut off from everything; commits that no replica has are lost";
       default -> fault.risk();
     };

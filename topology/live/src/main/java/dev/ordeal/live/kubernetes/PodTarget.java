@@ -31,7 +31,8 @@ record PodTarget(KubernetesPlan cluster, JobSettings settings) implements DrillT
   @Override
   public String risk(DrillFault fault) {
     if (settings.own().containsKey(fault) && fault == DrillFault.ISOLATE) {
-      return "your command cuts a Kubernetes node off with all its pods, also those of others; commits that no replica has are lost"
+      return "your command cuts a Kubernetes node off with all its pods, also those of others;"
+          + " commits that no replica has are lost"
           + endByTimer();
     }
     return PodRisks.of(fault)
@@ -75,7 +76,8 @@ record PodTarget(KubernetesPlan cluster, JobSettings settings) implements DrillT
     if (cluster.systemIdentifier().isEmpty()) {
       throw new UnsupportedProject(
           settings.file()
-              + ":1:1: a drill needs `kubernetes.system-identifier`; add the result of `select system_identifier from pg_control_system()`");
+              + ":1:1: a drill needs `kubernetes.system-identifier`; add the result of `select"
+              + " system_identifier from pg_control_system()`");
     }
     try (var api = new ApiServer(cluster.address())) {
       PodCluster found = PodCluster.of(api, cluster);

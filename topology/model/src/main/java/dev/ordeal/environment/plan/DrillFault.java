@@ -24,10 +24,11 @@ public enum DrillFault {
   CUT_REPLICATION("replication stalls; commits wait, or are lost in a failover"),
   SWITCHOVER("the leader changes; all sessions on the primary end"),
   DRAIN(
-      "the member's Kubernetes node is cordoned, so operators may move the primaries of other clusters off it too, and"
-          + " the member's pod is evicted"),
+      "the member's Kubernetes node is cordoned, so operators may move the primaries of other"
+          + " clusters off it too, and the member's pod is evicted"),
   CUT_API(
-      "a pod cannot reach the API server; its primary may step down, and lose commits that no replica has"),
+      "a pod cannot reach the API server; its primary may step down, and lose commits that no"
+          + " replica has"),
   STOP_OPERATOR("the operator is stopped, so none of the clusters that it manages can fail over"),
   ROLLING_RESTART("all members restart, one after the other; all sessions end");
 
