@@ -2,8 +2,7 @@
 #   kubectl apply -f observe-role.yaml
 #   kubectl -n NAMESPACE create rolebinding ordeal-observe --clusterrole ordeal-observe --user USER
 # It allows no deletion: Ordeal ends its Job by a deadline, and the Job removes itself.
-# Ordeal reads no Secret, but whoever
-# can create a Job can have any Secret of the namespace mounted.
+# Ordeal reads no Secret, but a user who can create a Job can mount any Secret of the namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: { name: ordeal-observe }
