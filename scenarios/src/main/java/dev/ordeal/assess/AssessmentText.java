@@ -2,6 +2,7 @@ package dev.ordeal.assess;
 
 import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.FailureResult;
+import dev.ordeal.assess.failures.Forecast;
 import dev.ordeal.assess.failures.Harm;
 import dev.ordeal.assess.failures.Timings;
 import dev.ordeal.trials.SkippedScenario;
@@ -137,13 +138,18 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
     boolean hasTimes =
         !assessment.results().isEmpty()
             || assessment.review().map(Assessment.Forecasts::isComplete).orElse(true);
+    boolean hasBounds =
+        Stream.concat(
+                assessment.forecasts().stream().map(Forecast::worstCase),
+                assessment.results().stream().map(FailureResult::worstCase))
+            .anyMatch(Optional::isPresent);
     lines.add(
         !hasTimes
-            ? "The times of the agent and the proxy, and so the worst cases, are unknown without a"
-                + " run."
+            ? "The length of each outage, and so the worst cases, are unknown without a run."
             : (assessment.results().isEmpty() ? "" : "Each row is one run, and so a sample. ")
-                + "The worst case follows from the settings; the crash recovery and replay of a"
-                + " busy database add to it.");
+                + (hasBounds
+                    ? "The worst case follows from the settings; the crash recovery and replay of a busy database add to it."
+                    : "The settings give no bound on the length of an outage."));
     lines.addAll(skipped());
     String untested =
         assessment.results().stream()

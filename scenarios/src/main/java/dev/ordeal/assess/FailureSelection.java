@@ -28,6 +28,8 @@ record FailureSelection(Subject subject, Assessor.Request request) {
       case PROXY_LOSS ->
           Optional.of("the files do not tell how many proxies there are; add --proxies")
               .filter(_ -> subject.isDerived() && subject.facts().proxies().isEmpty());
+      case SWITCHOVER, LAGGING_REPLICATION, REPLICA_LOSS, REPLICA_KILLED ->
+          Optional.of("there is no replica").filter(_ -> subject.plan().nodes().size() == 1);
       case FULL_DISK ->
           Optional.of("no setting makes Patroni survive it; --only full-disk runs it")
               .filter(_ -> subject.plan().offers(Capability.PATRONI) && !request.namesFailures());

@@ -64,6 +64,10 @@ class KubernetesUseIT extends OnKubernetes {
       kubernetes.shell(
           "cluster kubectl label namespace patroni pod-security.kubernetes.io/enforce-");
     }
+    assertThat(
+            kubernetes.ordeal("observer", 2, "observe", "kubernetes:patroni/shpo", "--image=none"))
+        .contains("the namespace has shop");
+
     kubernetes.edit("key: \"password\"", "key: wrong");
     assertThat(kubernetes.ordeal("driller", 2, drill("kill: leader")))
         .contains("the Job cannot start", "wrong");

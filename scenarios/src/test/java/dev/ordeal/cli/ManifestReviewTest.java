@@ -3,6 +3,7 @@ package dev.ordeal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.assess.advice.Weakness;
+import dev.ordeal.trials.SkippedScenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +83,16 @@ class ManifestReviewTest {
         .extracting(Weakness::rule)
         .containsExactly(rule);
     assertThat(called.exitCode()).isEqualTo(exitCode);
+  }
+
+  @Test
+  void failures_of_replicas_are_not_predicted_for_a_single_instance() throws IOException {
+    var called = review(SOUND.replaceFirst("(?s)instances: 3.*1 } }", "instances: 1"), "--plan");
+
+    assertThat(AssessCommandTest.result(called).skipped())
+        .contains(
+            new SkippedScenario("switchover", "there is no replica"),
+            new SkippedScenario("replica-killed", "there is no replica"));
   }
 
   @Test

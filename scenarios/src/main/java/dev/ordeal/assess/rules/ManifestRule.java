@@ -60,7 +60,11 @@ record ManifestRule(
                 "there is only one instance",
                 "Set `spec.instances: 3`.",
                 "Two more pods with a full copy of the data."))
-        .predicting(Harm.NO_WRITES, StandardFailure.POWER_LOSS, StandardFailure.ISOLATED_PRIMARY)
+        .predicting(
+            Harm.NO_WRITES,
+            StandardFailure.POWER_LOSS,
+            StandardFailure.ISOLATED_PRIMARY,
+            StandardFailure.OPERATOR_ABSENT)
         .when(situation.nodes() == 1);
   }
 

@@ -9,6 +9,7 @@ import dev.ordeal.assess.Assessor;
 import dev.ordeal.assess.advice.Weakness;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.StandardFailure;
+import dev.ordeal.checks.Outcome;
 import dev.ordeal.terminal.SignalHandler;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.terminal.TextTable;
@@ -105,7 +106,9 @@ public record AssessmentPrinter(PrintWriter out) implements Assessor.Progress {
         .filter(Files::exists)
         .ifPresent(file ->
             line(
-                "for a certificate, review the objective and run: "
+                (text.assessment().outcome() == Outcome.FAIL
+                        ? "for a certificate, remove the weaknesses, review the objective and run: "
+                        : "for a certificate, review the objective and run: ")
                     + ShellCommand.of("certify", file.toString())));
     text.comparison().forEach(this::line);
     line(text.summary().headline() + ".");

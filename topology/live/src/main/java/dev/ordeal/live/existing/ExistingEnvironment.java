@@ -30,7 +30,6 @@ import dev.ordeal.live.sessions.JdbcConnector.Login;
 import dev.ordeal.live.sessions.JdbcSessions;
 import dev.ordeal.live.sessions.UrlRoute;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.promises.Capability;
 import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
@@ -69,6 +68,7 @@ public final class ExistingEnvironment implements Environment {
   private final OwnTables tables;
   private final UrlRoute reads;
   private final AgentNames names;
+  private final Optional<Location> location;
   private final SortedMap<String, String> versions = new TreeMap<>();
   private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
   private volatile @Nullable Started started;
@@ -102,16 +102,19 @@ public final class ExistingEnvironment implements Environment {
             location.reads(),
             location.members(),
             List.of());
-    return new ExistingEnvironment(plan, world, cluster, writes, record, drill);
+    return new ExistingEnvironment(
+        plan, world, cluster, writes, record, drill, Optional.of(location));
   }
 
   /**
    * @param members as they are now; see {@link #move}
+   * @param loginHint what to check if the route refuses a connection
    */
   public record Location(
       Optional<String> systemIdentifier,
       Optional<DatabaseUrl> reads,
-      SortedMap<String, MemberEndpoints> members) {}
+      SortedMap<String, MemberEndpoints> members,
+      String loginHint) {}
 
   ExistingEnvironment(
       EnvironmentPlan plan,
@@ -119,12 +122,14 @@ public final class ExistingEnvironment implements Environment {
       ExistingPlan cluster,
       UrlRoute writes,
       TableRecord record,
-      Optional<DrillActions> drill) {
+      Optional<DrillActions> drill,
+      Optional<Location> location) {
+    this.location = location;
     this.plan = plan;
     this.world = world;
     this.record = record;
     this.drill = drill;
-    addresses = new MemberAddresses(cluster, LinkList.of(plan), plan.offers(Capability.KUBERNETES));
+    addresses = new MemberAddresses(cluster, LinkList.of(plan), location.isPresent());
     tables = new OwnTables(writes);
     reads = cluster.reads().map(writes::at).orElse(writes);
     names = new AgentNames(plan, addresses);
@@ -142,6 +147,7 @@ public final class ExistingEnvironment implements Environment {
         (ExistingPlan) plan.kind(),
         route,
         new ObservedTables(route.url()),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -175,11 +181,7 @@ public final class ExistingEnvironment implements Environment {
               .formatted(
                   route,
                   OwnTables.reason(e),
-                  plan.offers(Capability.KUBERNETES)
-                      ? "check the user, the database and the Secret, and any NetworkPolicy"
-                      : LoginAdvice.concernsPassword(e)
-                          ? "check the URL, and PGPASSWORD or ~/.pgpass (mode 0600)"
-                          : LoginAdvice.onTls(e).orElse("check the URL")));
+                  location.map(Location::loginHint).orElseGet(() -> LoginAdvice.of(e))));
     }
     versions.put("postgresql", server.getLast());
     // A pooler may know the database under another name.
@@ -242,8 +244,7 @@ public final class ExistingEnvironment implements Environment {
     closers.push(noMembers::close);
     closers.push(probes::close);
     located = Optional.of(probes);
-    // Kubernetes tells where its pods are.
-    if (!plan.offers(Capability.KUBERNETES)) {
+    if (location.isEmpty()) {
       followPatroni(probes);
     }
     return probes;

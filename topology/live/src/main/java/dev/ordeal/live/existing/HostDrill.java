@@ -36,7 +36,8 @@ final class HostDrill extends JournaledDrill implements DrillActions, TableRecor
         plan,
         new UrlRoute(plan.writes(), OwnTables.newPrefix(true)),
         this,
-        Optional.of(this));
+        Optional.of(this),
+        Optional.empty());
   }
 
   @Override

@@ -24,4 +24,11 @@ final class LoginAdvice {
         .filter(
             _ -> "08004".equals(error.getSQLState()) && OwnTables.reason(error).contains("SSL"));
   }
+
+  /** What to check if the URL of the writes refuses a connection. */
+  static String of(SQLException error) {
+    return concernsPassword(error)
+        ? "check the URL, and PGPASSWORD or ~/.pgpass (mode 0600)"
+        : onTls(error).orElse("check the URL");
+  }
 }

@@ -90,8 +90,7 @@ record AttachedJob(Pod pod, ExecWatch stream, JobChannel channel) implements Aut
       throws IOException {
     Optional<Pod> pod = pods(api, name).stream().findFirst();
     JsonNode state = pod.map(each -> state(api, each)).orElse(MissingNode.getInstance());
-    if (state.has("terminated")
-        || HOPELESS.matcher(state.at("/waiting/reason").asString("")).matches()) {
+    if (state.has("terminated") || cannotStart(state)) {
       throw new IOException(
           "the Job cannot start: %s; check `image` and the names of the Secrets"
               .formatted(describe(state)));
@@ -104,6 +103,11 @@ record AttachedJob(Pod pod, ExecWatch stream, JobChannel channel) implements Aut
       }
     }
     return pod.filter(_ -> state.has("running"));
+  }
+
+  /** Whether the state of a container says that it has never run, and will not. */
+  static boolean cannotStart(JsonNode state) {
+    return HOPELESS.matcher(state.at("/waiting/reason").asString("")).matches();
   }
 
   private static String describe(JsonNode state) {

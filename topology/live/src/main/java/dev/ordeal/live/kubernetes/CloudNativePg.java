@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.security.auth.login.Configuration;
 import tools.jackson.databind.JsonNode;
 
@@ -147,13 +148,10 @@ record CloudNativePg(ApiServer api, Resource<GenericKubernetesResource> resource
 
   @Override
   public List<Right> rights(DrillFault operation) {
-    return List.of(
-        Right.of(
-                api,
-                "patch",
-                GROUP,
-                operation == DrillFault.SWITCHOVER ? "clusters/status" : "clusters")
-            .onCluster(api));
+    String part = operation == DrillFault.SWITCHOVER ? "clusters/status" : "clusters";
+    return Stream.of("patch", "get")
+        .map(verb -> Right.of(api, verb, GROUP, part).onCluster(api))
+        .toList();
   }
 
   @Override

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What manages a cluster's pods and chooses its primary. */
 interface ClusterOperator {
@@ -23,8 +25,28 @@ interface ClusterOperator {
                 .or(() -> PatroniPods.ofStatefulSet(api)))
         .orElseThrow(() ->
             new UnsupportedProject(
-                "there is no CloudNativePG cluster, Patroni cluster or StatefulSet %s/%s; check the namespace, the name and the context"
-                    .formatted(api.address.namespace(), api.address.name())));
+                "there is no CloudNativePG cluster, Patroni cluster or StatefulSet %s/%s; %s"
+                    .formatted(api.address.namespace(), api.address.name(), hint(api))));
+  }
+
+  /** Names the clusters that the labels of the namespace's pods show. */
+  private static String hint(ApiServer api) {
+    List<String> labels =
+        List.of("cnpg.io/cluster", "cluster-name", PatroniPods.CRUNCHY + "cluster");
+    String found =
+        ApiServer.orRefuse(() -> api.client.pods().list().getItems()).stream()
+            .flatMap(pod ->
+                Stream.concat(
+                    labels.stream()
+                        .flatMap(
+                            label -> Stream.ofNullable(pod.getMetadata().getLabels().get(label))),
+                    pod.getMetadata().getOwnerReferences().stream()
+                        .filter(owner -> owner.getKind().equals("StatefulSet"))
+                        .map(owner -> owner.getName())))
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return found.isEmpty() ? "check the namespace and the context" : "the namespace has " + found;
   }
 
   /**

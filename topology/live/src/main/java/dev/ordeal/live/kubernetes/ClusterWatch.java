@@ -75,6 +75,10 @@ final class ClusterWatch implements AutoCloseable {
   }
 
   void start() {
+    // No kubelet has reported the end of their last pods, which may have been deleted by force.
+    for (String name : absent()) {
+      unobservable("the pod " + name + " had no address when the run began");
+    }
     KubernetesClient client = cluster.api().client;
     ends.add(
         ApiServer.follow(client.pods().withLabels(cluster.operator().selector()), this::pod)
@@ -124,8 +128,12 @@ final class ClusterWatch implements AutoCloseable {
     }
   }
 
-  private synchronized boolean isAbsent(String member) {
-    return addresses.of(member, port).equals(PodAddresses.NOWHERE);
+  private synchronized List<String> absent() {
+    return addresses.absent(plan.members());
+  }
+
+  private boolean isAbsent(String member) {
+    return absent().contains(member);
   }
 
   private synchronized void pod(Pod pod, boolean exists) {
@@ -143,6 +151,10 @@ final class ClusterWatch implements AutoCloseable {
         name,
         exists && PodCluster.isReady(pod) ? List.of(name) : List.of(),
         "pod " + (exists ? describe(pod) : "deleted"));
+    // The address of a pod can arrive after the endpoint that has it.
+    if (served().contains(name)) {
+      reportEndpoints();
+    }
   }
 
   private synchronized void unobservable(String reason) {
@@ -168,7 +180,15 @@ final class ClusterWatch implements AutoCloseable {
 
   private synchronized void slice(EndpointSlice slice, boolean exists) {
     slices.compute(PodCluster.name(slice), (_, _) -> exists ? slice : null);
-    List<String> served = List.copyOf(PodCluster.served(slices.values(), pods.values()));
+    reportEndpoints();
+  }
+
+  private List<String> served() {
+    return List.copyOf(PodCluster.served(slices.values(), pods.values()));
+  }
+
+  private void reportEndpoints() {
+    List<String> served = served();
     report(
         Aspect.ENDPOINTS,
         plan.service(),

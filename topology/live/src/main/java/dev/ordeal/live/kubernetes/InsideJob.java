@@ -150,7 +150,11 @@ public final class InsideJob implements Recorder, TableRecord {
     return ExistingEnvironment.located(
         scenario.plan(),
         scenario.world(),
-        new ExistingEnvironment.Location(plan.systemIdentifier(), plan.reads(), start.members()),
+        new ExistingEnvironment.Location(
+            plan.systemIdentifier(),
+            plan.reads(),
+            start.members(),
+            "check the user, the database and the Secret, and any NetworkPolicy"),
         new UrlRoute(url, start.prefix(), System.getenv(), Optional.of(new ClientPorts())),
         this,
         Optional.<DrillActions>of(drill).filter(_ -> !plan.isObserved()));
@@ -191,8 +195,8 @@ public final class InsideJob implements Recorder, TableRecord {
   @Override
   public void record(Event event) {
     if (!isAlone) {
+      effects.after(event).ifPresent(fact -> channel.send(new Event.Note(event.atNs(), fact)));
       channel.send(event);
-      effects.after(event).ifPresent(fact -> channel.send(new Event.Note(nowNs(), fact)));
     }
   }
 

@@ -34,6 +34,7 @@ record OperatorStopping(ApiServer api, String deployment, Duration limit) implem
     return PodFault.lack(
             api,
             new Right("get", "apps", "deployments", namespace(), name()),
+            new Right("get", "apps", "deployments/scale", namespace(), name()),
             new Right("update", "apps", "deployments/scale", namespace(), name()),
             new Right("list", "", "pods", namespace(), ""))
         .or(() ->

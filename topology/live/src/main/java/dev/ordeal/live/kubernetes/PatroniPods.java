@@ -39,7 +39,7 @@ record PatroniPods(
     Defaults defaults,
     Optional<String> deployment)
     implements ClusterOperator {
-  private static final String CRUNCHY = "postgres-operator.crunchydata.com/";
+  static final String CRUNCHY = "postgres-operator.crunchydata.com/";
 
   /** By the labels of Zalando's operator, or those of Crunchy's, which Percona's has too. */
   static Optional<ClusterOperator> find(ApiServer api) {
@@ -226,10 +226,9 @@ record PatroniPods(
 
   @Override
   public List<Right> rights(DrillFault operation) {
-    return List.of(
-        operation == DrillFault.SWITCHOVER
-            ? Right.of(api, "create", "", "pods/exec")
-            : Right.of(api, "patch", "apps", "statefulsets").onCluster(api));
+    return operation == DrillFault.SWITCHOVER
+        ? Right.toExec(api)
+        : List.of(Right.of(api, "patch", "apps", "statefulsets").onCluster(api));
   }
 
   @Override

@@ -62,6 +62,11 @@ final class PodAddresses {
                 && each.getState().getRunning() != null);
   }
 
+  /** Those that have no address, and so count as down. */
+  List<String> absent(List<String> members) {
+    return members.stream().filter(member -> of(member, 1).equals(NOWHERE)).toList();
+  }
+
   /** The address of a port of a member, as {@code host:port}. */
   String of(String member, int port) {
     return Optional.ofNullable(known.get(member))

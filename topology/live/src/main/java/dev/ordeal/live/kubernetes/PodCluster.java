@@ -75,6 +75,9 @@ record PodCluster(ApiServer api, ClusterOperator operator) {
   }
 
   /**
+   * An operator may report no identifier. The Job reads it by SQL before each fault, and an undo
+   * affects only objects with the UID or the random name in its record.
+   *
    * @throws IOException if another cluster has the name by now
    */
   void identify(KubernetesPlan plan) throws IOException {

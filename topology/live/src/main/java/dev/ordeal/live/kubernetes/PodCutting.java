@@ -49,8 +49,9 @@ record PodCutting(PodCluster cluster, JobSettings settings, DrillFault kind, Sup
     ApiServer api = cluster.api();
     return PodFault.lack(
             api,
-            Right.of(api, "patch", "", "pods/ephemeralcontainers"),
-            Right.of(api, "create", "", "pods/exec"))
+            Right.of(api, "get", "", "pods/ephemeralcontainers"),
+            Right.of(api, "patch", "", "pods/ephemeralcontainers"))
+        .or(() -> PodFault.lack(api, Right.toExec(api)))
         .or(() ->
             kind == DrillFault.CUT_API
                 ? PodFault.lack(
@@ -176,7 +177,11 @@ record PodCutting(PodCluster cluster, JobSettings settings, DrillFault kind, Sup
 
   @Override
   public void end(UndoJournal.Entry entry) throws IOException {
-    JsonNode state = state(entry, container(entry));
+    JsonNode state =
+        Patience.await(settings.limit(), () -> knownState(entry))
+            .orElseThrow(() ->
+                new IOException(
+                    "the kubelet does not tell whether its rules exist; they have no effect after the `deadline`"));
     if (state.has("running")) {
       ApiServer.Output output =
           cluster
@@ -208,6 +213,21 @@ record PodCutting(PodCluster cluster, JobSettings settings, DrillFault kind, Sup
       throw new IOException(
           "its rules could not be removed; they have no effect after the `deadline`");
     }
+  }
+
+  /** The state of the cut's container, unless it was added and the kubelet has yet to report. */
+  private Optional<JsonNode> knownState(UndoJournal.Entry entry) {
+    JsonNode state = state(entry, container(entry));
+    boolean isAdded =
+        PodFault.podOf(cluster.api(), entry).stream()
+            .flatMap(pod -> pod.getSpec().getEphemeralContainers().stream())
+            .anyMatch(each -> each.getName().equals(container(entry)));
+    return Optional.of(state)
+        .filter(_ ->
+            !isAdded
+                || state.has("running")
+                || state.has("terminated")
+                || AttachedJob.cannotStart(state));
   }
 
   private static boolean hasCleanedUp(JsonNode state) {

@@ -24,7 +24,7 @@ final class PodEffects {
   private Optional<Long> withoutEndpointNs = Optional.empty();
   private long writtenNs;
 
-  /** Takes note of any event, and returns what results must state because of it. */
+  /** Takes note of any event, and returns what must be stated before it. */
   synchronized Optional<NotedFact> after(Event event) {
     switch (event) {
       case Event.ClientOperation write
@@ -38,23 +38,28 @@ final class PodEffects {
         }
       }
       case Event.KubernetesChange change when change.aspect() == Aspect.ENDPOINTS -> {
-        return routed(change);
+        return routed(change.atNs(), !change.nodes().isEmpty());
+      }
+      case Event.RunEnded end -> {
+        return routed(end.atNs(), true);
       }
       default -> {}
     }
     return Optional.empty();
   }
 
-  private Optional<NotedFact> routed(Event.KubernetesChange change) {
+  /**
+   * @param isOver whether any time without an endpoint ends now
+   */
+  private Optional<NotedFact> routed(long atNs, boolean isOver) {
     Optional<Long> sinceNs = withoutEndpointNs;
-    withoutEndpointNs =
-        change.nodes().isEmpty() ? sinceNs.or(() -> Optional.of(change.atNs())) : Optional.empty();
+    withoutEndpointNs = isOver ? Optional.empty() : sinceNs.or(() -> Optional.of(atNs));
     return sinceNs
-        .filter(since -> !change.nodes().isEmpty() && writtenNs - since > GRACE_NS)
+        .filter(since -> isOver && writtenNs - since > GRACE_NS)
         .map(since ->
             new NotedFact.NotTested(
                 "new sessions in the %s without an endpoint of the Service, in which open sessions could still write"
-                    .formatted(DurationText.of(change.atNs() - since))));
+                    .formatted(DurationText.of(atNs - since))));
   }
 
   /**

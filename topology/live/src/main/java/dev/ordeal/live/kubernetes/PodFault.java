@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** One way to cause a fault on Kubernetes. */
 interface PodFault {
@@ -70,6 +69,10 @@ interface PodFault {
 
   /** The first of these rights that the user lacks. */
   static Optional<String> lack(ApiServer api, Right... rights) {
-    return Stream.of(rights).flatMap(right -> right.lack(api).stream()).findFirst();
+    return lack(api, List.of(rights));
+  }
+
+  static Optional<String> lack(ApiServer api, List<Right> rights) {
+    return rights.stream().flatMap(right -> right.lack(api).stream()).findFirst();
   }
 }

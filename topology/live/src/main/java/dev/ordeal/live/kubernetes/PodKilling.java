@@ -40,7 +40,7 @@ record PodKilling(PodCluster cluster, JobSettings settings, DrillFault kind) imp
     if (kind == DrillFault.STOP) {
       return PodFault.lack(api, Right.of(api, "delete", "", "pods"));
     }
-    return PodFault.lack(api, Right.of(api, "create", "", "pods/exec"))
+    return PodFault.lack(api, Right.toExec(api))
         .or(() ->
             cluster.pods().stream().flatMap(pod -> sharesProcesses(pod).stream()).findFirst());
   }

@@ -24,7 +24,7 @@ record PodOperations(
 
   /** Why an operation cannot be requested; empty if it can. */
   Optional<String> refusal(DrillFault operation) {
-    return PodFault.lack(cluster.api(), cluster.operator().rights(operation).toArray(Right[]::new))
+    return PodFault.lack(cluster.api(), cluster.operator().rights(operation))
         .or(() -> cluster.operator().refusal(operation));
   }
 

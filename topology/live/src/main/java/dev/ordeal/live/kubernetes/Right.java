@@ -1,6 +1,7 @@
 package dev.ordeal.live.kubernetes;
 
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,11 @@ record Right(String verb, String group, String resource, String namespace, Strin
   /** For all objects in the cluster's namespace. */
   static Right of(ApiServer api, String verb, String group, String resource) {
     return new Right(verb, group, resource, api.address.namespace(), "");
+  }
+
+  /** To run a command in a pod. The WebSocket for that begins with a GET. */
+  static List<Right> toExec(ApiServer api) {
+    return List.of(of(api, "create", "", "pods/exec"), of(api, "get", "", "pods/exec"));
   }
 
   /** For the object that has the cluster's name. */

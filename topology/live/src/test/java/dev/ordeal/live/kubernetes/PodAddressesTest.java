@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateRunning;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,15 @@ class PodAddressesTest {
     assertThat(address()).isEqualTo("198.18.0.1:5432");
 
     assertThat(addresses.update(pod("new", "198.18.0.2", "Running", true))).isTrue();
+  }
+
+  @Test
+  void members_without_a_pod_or_an_address_are_absent() {
+    addresses.update(pod("new", null, "Pending", false));
+    assertThat(addresses.absent(List.of("shop-1", "shop-2"))).containsExactly("shop-1", "shop-2");
+
+    addresses.update(pod("new", "198.18.0.2", "Running", true));
+    assertThat(addresses.absent(List.of("shop-1", "shop-2"))).containsExactly("shop-2");
   }
 
   private String address() {

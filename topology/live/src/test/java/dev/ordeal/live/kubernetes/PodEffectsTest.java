@@ -28,7 +28,23 @@ class PodEffectsTest {
     assertThat(withoutEndpoint(10, 190, 11)).isEmpty();
   }
 
+  @Test
+  void a_run_that_ends_without_an_endpoint_has_the_remark() {
+    writeWithoutEndpoint(10, 39);
+
+    assertThat(effects.after(new Event.RunEnded(40 * SECOND, true, "")).map(NotedFact::words))
+        .get()
+        .asString()
+        .contains("new sessions in the 30 s without an endpoint");
+  }
+
   private Optional<NotedFact> withoutEndpoint(long from, long to, long lastWrite) {
+    writeWithoutEndpoint(from, lastWrite);
+    return effects.after(
+        new Event.KubernetesChange(to * SECOND, Aspect.ENDPOINTS, "shop", List.of("shop-2"), ""));
+  }
+
+  private void writeWithoutEndpoint(long from, long lastWrite) {
     effects.after(
         new Event.KubernetesChange(from * SECOND, Aspect.ENDPOINTS, "shop", List.of(), ""));
     effects.after(
@@ -48,7 +64,5 @@ class PodEffectsTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty()));
-    return effects.after(
-        new Event.KubernetesChange(to * SECOND, Aspect.ENDPOINTS, "shop", List.of("shop-2"), ""));
   }
 }
