@@ -103,7 +103,7 @@ RUN groupadd --gid 999 postgres \
     && echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf \
     && apt-get -q update \
     && DEBIAN_FRONTEND=noninteractive apt-get -qy -o Dpkg::Options::=--force-confold install \
-        "postgresql-${POSTGRESQL}" pgbouncer libfaketime \
+        "postgresql-${POSTGRESQL}" pgbouncer pgbackrest libfaketime \
         python3 python3-psycopg2 python3-etcd python3-dnspython python3-urllib3 python3-yaml \
         python3-click python3-prettytable python3-dateutil python3-psutil python3-ydiff \
         python3-consul python3-six \
@@ -118,7 +118,7 @@ RUN groupadd --gid 999 postgres \
     && install -d -o postgres -g postgres -m 0700 /var/lib/postgresql /var/lib/postgresql/data \
     && install -d -o postgres -g postgres /var/lib/ordeal /run/ordeal \
     && dpkg-query -W -f 'postgresql=${Version}\n' "postgresql-${POSTGRESQL}" >>/etc/ordeal/versions \
-    && dpkg-query -W -f 'pgbouncer=${Version}\n' pgbouncer >>/etc/ordeal/versions
+    && dpkg-query -W -f '${Package}=${Version}\n' pgbouncer pgbackrest >>/etc/ordeal/versions
 
 # ---- postgres: a node, PostgreSQL under Patroni ---------------------------------------------------
 # Steps are ordered by how often they change: agent, template, scripts.
@@ -154,7 +154,8 @@ RUN chown postgres:postgres /etc/ordeal/passwords \
 
 COPY --from=slow-fsync /libslowfsync.so /usr/lib/ordeal/libslowfsync.so
 COPY postgres/node postgres/start-agent postgres/start-pooler postgres/wal-archive postgres/agent-pid postgres/server-pid \
-    postgres/load-data postgres/background-work postgres/skip-stale-pid postgres/set-identifier /usr/local/bin/
+    postgres/wal-backup postgres/load-data postgres/background-work postgres/skip-stale-pid postgres/set-identifier /usr/local/bin/
+COPY postgres/pgbackrest.conf /etc/pgbackrest.conf
 
 # /usr/local/bin/agent is the agent to run. An image with another agent starts with `FROM postgres AS
 # …`, copies the agent in and changes this link.

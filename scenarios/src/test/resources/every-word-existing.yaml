@@ -12,6 +12,7 @@ existing:
   unit: patroni
   deadline: 5m
   command-limit: 1m
+  restore: { run: ssh spare restore-latest, server: postgresql://app@spare.example/shop, limit: 2h }
   faults:
     power-off: { run: 'virsh destroy "$ORDEAL_HOST"', undo: 'virsh list --name | grep -qxF "$ORDEAL_HOST" || virsh start "$ORDEAL_HOST"' }
     kill: systemd

@@ -126,6 +126,15 @@ public record Run(
     return startOf(Phase.COLLECT).orElse(endNs);
   }
 
+  /** Whether the cluster was seen to recover after the last step. */
+  public boolean hasSettled() {
+    long settlingNs = startOf(Phase.SETTLE).orElse(Long.MAX_VALUE);
+    return evidence
+        .of(Event.StepStarted.class)
+        .filter(step -> step.atNs() >= settlingNs)
+        .anyMatch(step -> evidence.of(Event.StepEnded.class).anyMatch(end -> end.index() == step.index() && end.done()));
+  }
+
   /** When the first fault was requested. */
   public Optional<Long> firstFaultNs() {
     return faults.stream().map(FaultSpan::askedNs).findFirst();

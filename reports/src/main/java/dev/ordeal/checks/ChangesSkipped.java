@@ -1,4 +1,5 @@
 package dev.ordeal.checks;
+import dev.ordeal.evidence.Views;
 
 import dev.ordeal.analysis.FinalLeaderRows;
 import dev.ordeal.analysis.Run;
@@ -31,36 +32,14 @@ public record ChangesSkipped(long atMost) implements Check {
   @Override
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
-    List<Event.ConsumerState> states = run.evidence().of(Event.ConsumerState.class).toList();
-    Optional<Event.ConsumerState> first =
-        states.stream().filter(state -> state.error().isEmpty()).findFirst();
-    Optional<FinalLeaderRows> held = FinalLeaderRows.of(run);
-    if (first.isEmpty() || held.isEmpty()) {
-      findings.gap(
-          first.isEmpty()
-              ? "The consumer could never read its slot"
-              : "No node held the leader key at the end of the run");
+    Optional<ConsumedWrites> found = ConsumedWrites.of(run, findings);
+    if (found.isEmpty()) {
       return findings.verdict("");
     }
-    List<Event.ClientOperation> acknowledged =
-        run.operations().stream()
-            .filter(o -> o.kind() == OperationKind.APPEND && o.outcome() == ClientOutcome.OK)
-            .filter(o -> o.sentNs() >= first.get().atNs())
-            .toList();
-    if (!acknowledged.stream().allMatch(held.get()::knows)) {
-      findings.gap("Not all rows on " + held.get().leader() + " were read at the end of the run");
-    }
+    ConsumedWrites writes = found.get();
     Predicate<Event.ClientOperation> isReceived = received(run);
-    List<Event.ClientOperation> present = acknowledged.stream().filter(held.get()::has).toList();
-    List<Event.ClientOperation> received = present.stream().filter(isReceived).toList();
-    long reachedNs =
-        LongStream.concat(
-                received.stream().mapToLong(Event.ClientOperation::sentNs),
-                run.evidence().of(Event.ConsumerIdle.class).mapToLong(Event.ConsumerIdle::askedNs))
-            .max()
-            .orElse(0);
-    List<Event.ClientOperation> skipped =
-        present.stream().filter(isReceived.negate()).filter(o -> o.atNs() < reachedNs).toList();
+    List<Event.ClientOperation> received = Views.filter(writes.present(), isReceived);
+    List<Event.ClientOperation> skipped = writes.passed(run, isReceived);
     if (received.isEmpty()) {
       findings.gap("The consumer received none of the acknowledged writes that are present");
     }
@@ -68,18 +47,18 @@ public record ChangesSkipped(long atMost) implements Check {
     findings.harm("changes skipped", skipped.size(), "1");
     String sentence =
         "The consumer of slot %s received %d acknowledged writes and skipped %d"
-            .formatted(first.get().slot(), received.size(), skipped.size());
+            .formatted(writes.last().slot(), received.size(), skipped.size());
     if (skipped.size() > atMost) {
       long fromNs = skipped.getFirst().atNs();
       long toNs = skipped.getLast().atNs();
       findings.violation(
           sentence + ", acknowledged " + CheckText.from(fromNs, toNs),
-          List.of(held.get().leader()),
+          List.of(writes.held().leader()),
           fromNs,
           toNs);
     }
     return findings.verdict(
-        sentence + states.getLast().error().map("; its last read failed with "::concat).orElse(""));
+        sentence + writes.last().error().map("; its last read failed with "::concat).orElse(""));
   }
 
   private static Predicate<Event.ClientOperation> received(Run run) {

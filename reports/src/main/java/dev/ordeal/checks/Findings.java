@@ -1,4 +1,9 @@
 package dev.ordeal.checks;
+import dev.ordeal.evidence.Phase;
+import dev.ordeal.analysis.WritePause;
+import dev.ordeal.evidence.Views;
+import java.util.Optional;
+import dev.ordeal.analysis.OutageAtHealing;
 
 import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.FaultSpan;
@@ -25,6 +30,11 @@ import java.util.Set;
 final class Findings {
   /** The longest gap between samples of a sensor that leaves a check conclusive. */
   static final long MAX_SILENCE_NS = 1_000_000_000;
+
+  /** Two intervals of the lowest rate of writes by which pauses are measured. */
+  private static final long MAX_SCHEDULE_GAP_NS = 200_000_000;
+
+  private static final long MAX_ALERT_SILENCE_NS = 3_000_000_000L;
 
   private final Check check;
   private final Run run;
@@ -174,6 +184,32 @@ final class Findings {
     });
   }
 
+  /** Notes a gap unless the alerts were read regularly from {@code fromNs} to {@code toNs}; returns whether they were. */
+  boolean needAlerts(long fromNs, long toNs) {
+    long lastNs = fromNs;
+    Optional<String> error = Optional.empty();
+    List<Event.AlertsRead> reads = run.evidence().list(Event.AlertsRead.class);
+    long nextNs = Long.MAX_VALUE;
+    for (Event.AlertsRead read : reads) {
+      error = read.error().isPresent() ? read.error() : error;
+      if (read.error().isEmpty() && read.atNs() > lastNs) {
+        if (read.atNs() - lastNs > MAX_ALERT_SILENCE_NS || read.atNs() >= toNs) {
+          nextNs = read.atNs();
+          break;
+        }
+        lastNs = read.atNs();
+      }
+    }
+    boolean wereRead = nextNs != Long.MAX_VALUE && Math.min(nextNs, toNs) - lastNs <= MAX_ALERT_SILENCE_NS;
+    if (!wereRead) {
+      gap(
+          reads.isEmpty()
+              ? "The alerts are read only if the scenario has `alerts`"
+              : "The alerts were not read " + CheckText.from(lastNs, Math.min(nextNs, toNs)) + error.map(": "::concat).orElse(""));
+    }
+    return wereRead;
+  }
+
   void needAtLeast(long floor, long found, String what) {
     if (found < floor) {
       gap("Only %d %s; at least %d are needed for a verdict".formatted(found, what, floor));
@@ -196,6 +232,33 @@ final class Findings {
       gap("No fault was applied");
     }
     PriorFailover.of(run).map(PriorFailover::words).ifPresent(this::gap);
+  }
+
+  /**
+   * Notes a gap unless writes were scheduled often enough to measure pauses by, and resumed by
+   * themselves.
+   *
+   * @return their pauses, except those after a fault could not be healed
+   */
+  List<WritePause> needWrites() {
+    needFault();
+    List<WritePause> pauses = WritePause.of(run);
+    long lastNs = run.startOf(Phase.FAULTS).orElse(0L);
+    for (WritePause pause : pauses) {
+      if (pause.fromNs() - lastNs > MAX_SCHEDULE_GAP_NS) {
+        gap("No write was scheduled " + CheckText.from(lastNs, pause.fromNs()) + "; at least 10/s are needed");
+        break;
+      }
+      lastNs = pause.fromNs();
+    }
+    if (pauses.isEmpty()) {
+      gap("No write was scheduled after the first step");
+    } else if (!pauses.getLast().ended()) {
+      gap("Writes had not resumed at the end of the run");
+    }
+    OutageAtHealing.explain(run, _ -> true).map(CheckText::sentence).ifPresent(this::gap);
+    long unhealedNs = run.unhealedNs().orElse(Long.MAX_VALUE);
+    return Views.filter(pauses, pause -> pause.toNs() < unhealedNs);
   }
 
   /** The verdict; {@code held} is the explanation of a pass. */

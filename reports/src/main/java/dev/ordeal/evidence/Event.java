@@ -470,6 +470,87 @@ public sealed interface Event {
   }
 
   /**
+   * The consumer of a slot read appends, here in the order of their arrival.
+   *
+   * @param afterEmptying whether the tables were emptied before them, so that earlier arrivals
+   *     belong to another trial
+   * @param numbers one for each of {@code writers}
+   */
+  record ChangesArrived(long atNs, String slot, boolean afterEmptying, List<String> writers, List<Long> numbers)
+      implements Event {
+    public ChangesArrived {
+      writers = List.copyOf(writers);
+      numbers = List.copyOf(numbers);
+    }
+  }
+
+  /** A backup of {@code node} was completed; {@code label} is its name in the repository. */
+  record BackupTaken(long atNs, long startedNs, String node, String label) implements Event {}
+
+  /** The step {@code restore-point} marked a moment between the two instants. */
+  record RestorePointSet(long atNs, long startedNs, String name) implements Event {}
+
+  /**
+   * A backup was restored after the run, or that has failed.
+   *
+   * @param point the name of a restore point; empty for the end of the archive
+   * @param failure why no server came up, or what is corrupt in it
+   * @param unknown why Ordeal could not make or examine the restore
+   * @param archiveFault what is wrong with the archive, which may explain a bad result
+   * @param answer the result of the promise's query
+   * @param rows the numbers that the restored server has, by writer
+   */
+  record RestoreEnded(
+      long atNs,
+      long startedNs,
+      Optional<String> point,
+      Optional<String> failure,
+      Optional<String> unknown,
+      Optional<String> archiveFault,
+      Optional<String> answer,
+      SortedMap<String, List<Range>> rows)
+      implements Event {
+    public RestoreEnded {
+      rows = new TreeMap<>(rows);
+    }
+  }
+
+  /**
+   * Prometheus was asked for its alerts.
+   *
+   * @param error empty if it answered
+   */
+  record AlertsRead(long atNs, Optional<String> error) implements Event {}
+
+  /**
+   * An alert was seen in a new state.
+   *
+   * @param labels those that tell it from other alerts of its rule
+   */
+  record AlertChanged(long atNs, String name, String labels, State state) implements Event {
+    public enum State {
+      INACTIVE,
+      /** Its expression matches, but not yet for as long as its rule demands. */
+      PENDING,
+      FIRING
+    }
+  }
+
+  /**
+   * An alerting rule of Prometheus, as it was at the end of the run.
+   *
+   * @param forSeconds how long its expression must match
+   * @param error that of its last evaluation
+   * @param absentMetrics those in its expression of which Prometheus has no series
+   */
+  record AlertRuleRead(long atNs, String name, double forSeconds, Optional<String> error, List<String> absentMetrics)
+      implements Event {
+    public AlertRuleRead {
+      absentMetrics = List.copyOf(absentMetrics);
+    }
+  }
+
+  /**
    * Whether replication is synchronous from now on; empty if that could not be read. Recorded only
    * where steps change the mode and a loss is forbidden by default.
    */

@@ -1,4 +1,8 @@
 package dev.ordeal.promises;
+import dev.ordeal.checks.FalseAlerts;
+import dev.ordeal.checks.RequestsFailed;
+import dev.ordeal.checks.AlertsResolve;
+import dev.ordeal.checks.TotalDowntime;
 
 import dev.ordeal.analysis.Degradation;
 import dev.ordeal.checks.AcknowledgedWritesLost;
@@ -309,7 +313,55 @@ public final class Promises {
                   + " them",
               new Breach(Topic.LOST_WRITE, "the consumer of a logical slot missed changes"),
               needs("writes and consumer", Capability.STORAGE, Capability.MANAGED_SETTINGS),
-              faults(ChangesSkipped::new)));
+              faults(ChangesSkipped::new)),
+          new PromiseType(
+              "changes-delivered",
+              "whether every surviving write reached the consumer of a logical slot, in order",
+              new Breach(Topic.LOST_WRITE, "the consumer of a logical slot did not get the changes as promised"),
+              needs("writes and consumer", Capability.STORAGE, Capability.MANAGED_SETTINGS),
+              PromiseForms::changesDelivered).comparing(),
+          new PromiseType(
+              "requests-failed",
+              "requests of clients that ended with an error",
+              new Breach(Topic.LATE, "requests of clients failed"),
+              needs("writes or reads or application", Capability.WRITE_ROUTE, Capability.READ_ROUTE),
+              faults(RequestsFailed::new)),
+          new PromiseType(
+              "longest-pause",
+              "the longest time for which a write had to wait",
+              new Breach(Topic.LATE, "a write had to wait for too long"),
+              needs("writes", Capability.WRITE_ROUTE),
+              PromiseForms::longestPause),
+          new PromiseType(
+              "total-downtime",
+              "the sum of all times without a successful write",
+              new Breach(Topic.LATE, "the outages add up to too much time"),
+              needs("writes", Capability.WRITE_ROUTE),
+              one(AT_MOST_TIME, TotalDowntime::new)),
+          new PromiseType(
+              "backup-restores",
+              "whether a restore from the backup and the archive has the acknowledged writes",
+              new Breach(Topic.LOST_WRITE, "the backup could not be restored as promised"),
+              needs("writes", Capability.RESTORE),
+              PromiseForms::backupRestores).comparing(),
+          new PromiseType(
+              "alert-fires",
+              "time from the first fault until an alert fired",
+              new Breach(Topic.LATE, "no alert fired in time"),
+              needs("", Capability.ALERTS),
+              PromiseForms::alertFires),
+          new PromiseType(
+              "alerts-resolve",
+              "time from healing the last fault until no alert fired",
+              new Breach(Topic.LATE, "an alert kept firing"),
+              needs("", Capability.ALERTS),
+              one(WITHIN, AlertsResolve::new)),
+          new PromiseType(
+              "false-alerts",
+              "alerts that fired before any fault",
+              new Breach(Topic.FALSE_FAILOVER, "an alert fired without a fault"),
+              needs("", Capability.ALERTS),
+              faults(FalseAlerts::new)));
 
   private static final List<String> DAMAGING_DATA =
       ALL.stream()

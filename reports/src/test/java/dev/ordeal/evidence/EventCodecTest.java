@@ -108,6 +108,13 @@ class EventCodecTest {
               List.of("shop-2"),
               "the Service leads to shop-2"),
           new Event.ChangesReceived(18, "feed", "w1", List.of(new Range(1, 9))),
+          new Event.ChangesArrived(18, "feed", true, List.of("w1", "w2"), List.of(1L, 1L)),
+          new Event.BackupTaken(18, 17, "node1", "1"),
+          new Event.RestorePointSet(18, 17, "before"),
+          new Event.RestoreEnded(18, 17, Optional.of("before"), Optional.empty(), Optional.empty(), Optional.of("a gap"), Optional.of("1"), new TreeMap<>(Map.of("w1", List.of(new Range(1, 9))))),
+          new Event.AlertsRead(18, Optional.of("refused")),
+          new Event.AlertChanged(18, "Down", "instance=node1", Event.AlertChanged.State.FIRING),
+          new Event.AlertRuleRead(18, "Down", 60, Optional.empty(), List.of("pg_is_up")),
           new Event.RunEnded(19, true, "done"));
 
   @Test

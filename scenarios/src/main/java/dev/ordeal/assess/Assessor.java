@@ -1,4 +1,5 @@
 package dev.ordeal.assess;
+import dev.ordeal.assess.failures.ClusterFeatures;
 
 import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Situation;
@@ -82,6 +83,7 @@ public final class Assessor {
   /**
    * @param namesFailures whether the user has listed {@code failures} one by one
    * @param mayLoseCommits whether a drill may be built to lose commits of the cluster's users
+   * @param alerts the absolute path of a file of Prometheus rules, or the URL of a Prometheus
    */
   public record Request(
       RecoveryObjective objective,
@@ -91,7 +93,7 @@ public final class Assessor {
       Depth depth,
       boolean simulated,
       long seed,
-      boolean mayLoseCommits) {}
+      boolean mayLoseCommits, Optional<String> alerts) {}
 
   /** The caller's terminal. */
   public interface Progress {
@@ -117,8 +119,8 @@ public final class Assessor {
     this.request = request;
     this.folder = folder;
     fingerprint = subject.fingerprint();
-    selection = new FailureSelection(subject, request);
     situation = new Situation(subject, request.objective(), List.of());
+    selection = new FailureSelection(subject, request, ClusterFeatures.of(subject.plan(), situation.settings()::parameter, request.alerts()));
     review = new Review(situation, selection::counts);
     weaknesses = review.weaknesses();
     series =
@@ -168,7 +170,7 @@ public final class Assessor {
   }
 
   private FailureScenarios scenarios(EnvironmentPlan plan, Situation changed) {
-    return new FailureScenarios(plan, subject.plan(), changed.timings(), request.objective());
+    return new FailureScenarios(plan, subject.plan(), changed.timings(), request.objective(), selection.features());
   }
 
   /** Those that apply to the unchanged cluster. */
@@ -312,7 +314,7 @@ public final class Assessor {
             copy.reconfigure().isPresent()
                 ? scenarios(plan.get(), changed)
                 : new FailureScenarios(
-                    plan.get(), subject.plan(), Timings.of(plan.get()), request.objective()),
+                    plan.get(), subject.plan(), Timings.of(plan.get()), request.objective(), selection.features()),
             changed);
     for (StandardFailure failure : failures) {
       runs.add(failure);

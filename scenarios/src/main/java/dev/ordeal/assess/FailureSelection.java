@@ -1,4 +1,5 @@
 package dev.ordeal.assess;
+import dev.ordeal.assess.failures.ClusterFeatures;
 
 import dev.ordeal.assess.failures.Forecast;
 import dev.ordeal.assess.failures.StandardFailure;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Decides which failures count for a cluster, and which of them are run. */
-record FailureSelection(Subject subject, Assessor.Request request) {
+record FailureSelection(Subject subject, Assessor.Request request, ClusterFeatures features) {
   /** Why the harms of a failure do not count; empty if they do. */
   Optional<String> reasonToIgnore(StandardFailure failure) {
     if (!failure.existsIn(subject.plan())) {
@@ -33,7 +34,7 @@ record FailureSelection(Subject subject, Assessor.Request request) {
       case FULL_DISK ->
           Optional.of("no setting makes Patroni survive it; --only full-disk runs it")
               .filter(_ -> subject.plan().offers(Capability.PATRONI) && !request.namesFailures());
-      default -> Optional.empty();
+      default -> features.lack(failure);
     };
   }
 
@@ -43,18 +44,16 @@ record FailureSelection(Subject subject, Assessor.Request request) {
 
   /** Whether a failure is neither run nor mentioned. */
   boolean isNeedless(StandardFailure failure, List<Forecast> forecasts) {
-    if (!failure.existsIn(subject.plan())) {
-      return !(request.namesFailures() && request.failures().contains(failure));
+    if (!failure.existsIn(subject.plan()) || features.lack(failure).isPresent()) { return !(request.namesFailures() && request.failures().contains(failure));
     }
-    return failure.isTargeted()
-        && !(request.namesFailures() && counts(failure))
+    return failure.isTargeted() && !failure.concernsFeature() && !(request.namesFailures() && counts(failure))
         && forecasts.stream().noneMatch(each -> each.failure() == failure);
   }
 
   /** Why a failure is not run; empty if it is. */
   Optional<String> reasonToSkip(StandardFailure failure) {
     EnvironmentPlan plan = subject.plan();
-    if (failure.isTargeted() && !plan.offers(Capability.MANAGED_SETTINGS)) {
+    if (failure.isTargeted() && !failure.concernsFeature() && !plan.offers(Capability.MANAGED_SETTINGS)) {
       return Optional.of("it runs only in Ordeal's own containers");
     }
     boolean mayHaveWatchdog =

@@ -1,4 +1,5 @@
 package dev.ordeal.certify;
+import dev.ordeal.environment.AlertSource;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -140,8 +141,14 @@ final class TestedFiles {
           .kind()
           .projectFiles()
           .map(project -> ProjectHashes.of(project.all(), project.main(), path(project.main())))
-          .filter(hashes -> !files.contains(hashes))
-          .ifPresent(files::add);
+          .filter(hashes -> !files.contains(hashes)) .ifPresent(files::add);
+      if (set.scenario().alerts().orElse(null) instanceof AlertSource.Started prometheus) {
+        prometheus.files().stream()
+            .map(AlertSource.Started::path)
+            .flatMap(file -> TextFile.read(file, new Problems()).map(text -> TestedFile.of(FileKind.CONFIGURATION, path(file), text)).stream())
+            .filter(rules -> !files.contains(rules))
+            .forEach(files::add);
+      }
     }
     sets.getFirst()
         .delays()

@@ -52,7 +52,7 @@ final class OperationRunner {
   List<Operation> operations(StepAction.Request action) throws UnresolvedTarget {
     return switch (action) {
       case StepAction.Switchover a -> List.of(switchover(a));
-      case StepAction.RollingRestart _ -> List.of(new Operation.RollingRestart());
+      case StepAction.Rolling _ -> List.of(new Operation.RollingRestart());
       case StepAction.Failover a -> List.of(new Operation.Failover(one(resolver, a.to())));
       case StepAction.Reconfigure a -> List.of(new Operation.Reconfigure(a.configuration()));
       case StepAction.RestartServer a -> onEach(a.target(), Operation.RestartServer::new);
@@ -75,6 +75,11 @@ final class OperationRunner {
    */
   void perform(List<Operation> wanted) {
     recordRequests(wanted).forEach(each -> perform(each, true, Duration.ZERO));
+  }
+
+  /** The same for one operation; returns whether it was accepted. */
+  boolean perform(Operation wanted) {
+    return perform(recordRequests(List.of(wanted)).getFirst(), true, Duration.ZERO);
   }
 
   /**
@@ -124,8 +129,8 @@ final class OperationRunner {
 
   /**
    * @param retryFor how long to retry after a refusal
-   */
-  private void perform(Requested requested, boolean mustSucceed, Duration retryFor) {
+ * @return whether it counts as applied
+ */ private boolean perform(Requested requested, boolean mustSucceed, Duration retryFor) {
     int id = requested.id();
     Operation operation = requested.operation();
     String name = operation.yamlName();
@@ -149,15 +154,11 @@ final class OperationRunner {
           FaultMark.FAILED,
           operations.means(),
           detail,
-          isRefusal ? Optional.of(Reason.REFUSED) : Optional.empty());
-      return;
-    }
+          isRefusal ? Optional.of(Reason.REFUSED) : Optional.empty()); return false; }
     marks.put(id, name, targets, FaultMark.APPLIED, operations.means(), detail);
     if (operation instanceof Operation.Maintenance mode && mode.on()) {
       maintenance = Optional.of(id);
-      maintenanceSinceNs = marks.nowNs();
-      return;
-    }
+      maintenanceSinceNs = marks.nowNs(); return true; }
     if (operation instanceof Operation.Maintenance) {
       // The operation that switched maintenance on is marked as ended.
       maintenance.ifPresent(
@@ -172,6 +173,7 @@ final class OperationRunner {
         operations.means(),
         "nothing to heal",
         Optional.of(Reason.NOTHING_TO_HEAL));
+ return true;
   }
 
   /** When maintenance mode was switched on; empty if it is off. */
@@ -225,7 +227,8 @@ final class OperationRunner {
       case Operation.Failover o -> List.of(o.candidate().value());
       case Operation.RestartServer o -> List.of(o.node().value());
       case Operation.Reinitialize o -> List.of(o.node().value());
-      case Operation.ReplaceAgent o -> List.of(o.node().value());
+      case Operation.UpdateNode o -> List.of(o.node().value());
+ case Operation.ReplaceAgent o -> List.of(o.node().value());
       case Operation.Reconfigure _, Operation.RollingRestart _ -> List.of();
       case Operation.Scheduled o -> targets(o.operation());
       case Operation.Maintenance o -> List.of();

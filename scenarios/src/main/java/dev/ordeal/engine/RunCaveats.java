@@ -43,7 +43,7 @@ public final class RunCaveats {
     List<Event.Note> notes = new ArrayList<>();
     applicability.notes().forEach(words -> notes.add(new Event.Note(0, words)));
     notes.addAll(ModelGap.notes(applicability.gaps()));
-    if (scenario.plan().pooler().isEmpty()
+    if (scenario.plan().nodePooler().isEmpty()
         && scenario.plan().route().proxies().stream()
             .flatMap(proxy -> proxy.imported().flatMap(ImportedProxy::route).stream())
             .anyMatch(HaproxyRoute::leadsToPooler)) {

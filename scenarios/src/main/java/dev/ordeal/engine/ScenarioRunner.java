@@ -1,4 +1,8 @@
 package dev.ordeal.engine;
+import dev.ordeal.checks.Check;
+import dev.ordeal.checks.ChangesDelivered;
+import dev.ordeal.checks.BackupRestores;
+import java.util.function.BooleanSupplier;
 
 import dev.ordeal.checks.EveryNodeStreamsAgain;
 import dev.ordeal.checks.ServiceRestored;
@@ -70,7 +74,8 @@ final class ScenarioRunner {
   private final ReplicationWatch replication;
   private final StepRunner steps;
   private Optional<ApplicationWorkload> application = Optional.empty();
-  private boolean hasSettled;
+  private Optional<AlertWatch> alerts = Optional.empty();
+ private boolean hasSettled;
 
   /**
    * @param run on an environment that is ready
@@ -117,8 +122,11 @@ final class ScenarioRunner {
                       preparation.startApplication(environment, load),
                       load));
       application.ifPresent(ApplicationWorkload::prepare);
+      alerts = scenario.alerts().map(source -> new AlertWatch(run, source, scenario.promises()));
+      alerts.ifPresent(watch -> steps.onMark(watch::marked));
       background.start(scenario.workload().background());
     } catch (RuntimeException failure) {
+      alerts.ifPresent(watch -> watch.close(_ -> {}));
       application.ifPresent(started -> started.close(_ -> {}));
       steps.close();
       throw failure;
@@ -191,6 +199,7 @@ final class ScenarioRunner {
       new Watching(run, scenario).watch();
     } else {
       runSteps();
+      alerts.ifPresent(AlertWatch::awaitFiring);
     }
     enter(Phase.HEAL);
     try (var _ = Waiting.begin(run.world(), "all faults to be healed")) {
@@ -212,6 +221,7 @@ final class ScenarioRunner {
         awaitReplay();
       }
     }
+    alerts.ifPresent(AlertWatch::awaitResolution);
   }
 
   private void awaitReplay() {
@@ -259,6 +269,15 @@ final class ScenarioRunner {
     if (!workload.isConsumerReady()) {
       try (var _ = Waiting.begin(run.world(), "the consumer to read its slot")) {
         run.interruption().await(workload::isConsumerReady, POLL_INTERVAL, scenario.settle());
+      }
+    }
+  }
+
+  /** Continues after the time limit: the check tells a consumer that fails from a slow one. */
+  private void awaitConsumer(BooleanSupplier hasReadAll) {
+    if (hasSettled && scenario.promises().stream().anyMatch(ChangesDelivered.class::isInstance)) {
+      try (var _ = Waiting.begin(run.world(), "the consumer to read the last changes")) {
+        run.interruption().await(hasReadAll, POLL_INTERVAL, scenario.settle());
       }
     }
   }
@@ -377,6 +396,7 @@ final class ScenarioRunner {
       throw failure;
     } finally {
       application.ifPresent(started -> started.close(this::keep));
+ alerts.ifPresent(watch -> watch.close(this::keep));
       steps.close();
       recorder.record(new Event.RunEnded(recorder.nowNs(), reason.isEmpty(), reason));
     }
@@ -398,7 +418,8 @@ final class ScenarioRunner {
       }
       enter(Phase.COLLECT);
       environment.inspect(new Inspection.StealTime(), recorder);
-      workload.stop();
+      alerts.ifPresent(AlertWatch::stop);
+ workload.stop(abortReason.isEmpty() ? this::awaitConsumer : _ -> {});
       application.ifPresent(ApplicationWorkload::stop);
       String shortfall = hasSettled ? background.shortfall() : "";
       background.stop();
@@ -414,6 +435,11 @@ final class ScenarioRunner {
         }
         if (hasSettled) {
           inspect();
+          for (Check promise : scenario.promises()) {
+            if (promise instanceof BackupRestores restores && leader.isPresent()) {
+              steps.backups().restore(restores, leader.get());
+            }
+          }
           Inspections.atEnd(scenario).forEach(each -> environment.inspect(each, recorder));
         }
       } else if (isDrill()) {

@@ -31,6 +31,8 @@ final class StepRunner implements AutoCloseable {
   private final OperationRunner operations;
   private final CommandRunner commands;
   private final Expectations expectations;
+ private final BackupRunner backups;
+ private volatile Consumer<Event.FaultMarked> markListener = _ -> {};
 
   /**
    * @param sensors raise their rate with each fault; empty if there are none
@@ -43,6 +45,11 @@ final class StepRunner implements AutoCloseable {
     this.skipsMissingTargets = skipsMissingTargets;
     List<Consumer<Event>> listeners = new ArrayList<>();
     sensors.ifPresent(watching -> listeners.add(watching::onEvent));
+    listeners.add(event -> {
+      if (event instanceof Event.FaultMarked mark) {
+        markListener.accept(mark);
+      }
+    });
     marks = new FaultMarks(new EventBroadcast(run.recorder(), listeners));
     injector = new FaultInjector(run, marks, skipsMissingTargets);
     resolver = new TargetResolver(run, injector);
@@ -53,6 +60,7 @@ final class StepRunner implements AutoCloseable {
     operations = new OperationRunner(run, resolver, marks);
     commands = new CommandRunner(run, resolver, injector, marks);
     expectations = new Expectations(run, resolver);
+ backups = new BackupRunner(run, resolver);
   }
 
   TargetResolver resolver() {
@@ -67,7 +75,16 @@ final class StepRunner implements AutoCloseable {
     return commands;
   }
 
-  OperationRunner operations() {
+  /** Tells {@code listener} of each mark of a fault or an operation. */
+  void onMark(Consumer<Event.FaultMarked> listener) {
+    markListener = listener;
+  }
+
+  BackupRunner backups() {
+ return backups;
+ }
+
+ OperationRunner operations() {
     return operations;
   }
 
@@ -96,6 +113,11 @@ final class StepRunner implements AutoCloseable {
         }
         case StepAction.DisableSensor off -> switchOff(off.disabledSensor());
         case StepAction.Injection injection -> inject(injection, step);
+        // On Kubernetes, the operator does it.
+        case StepAction.Rolling rolling when !run.environment().plan().offers(Capability.KUBERNETES) ->
+            new RollingMaintenance(run, resolver, operations).perform(rolling);
+        case StepAction.TakeBackup() -> backups.take();
+        case StepAction.RestorePoint(String name) -> backups.mark(name);
         case StepAction.Request request -> operate(request, step);
         case StepAction.RunCommand command -> commands.run(command, step, lateFailure);
         case StepAction.Remember remember -> {

@@ -226,7 +226,7 @@ final class TargetResolver {
     if (plan.store().members().contains(name) || plan.storeGateways().contains(name)) {
       return new Component.StoreMember(name);
     }
-    if (plan.proxyNames().contains(name)) {
+    if (plan.routeMembers().contains(name)) {
       return new Component.Proxy(name);
     }
     throw new UnresolvedTarget(member + " is not a node, a store member or a proxy");

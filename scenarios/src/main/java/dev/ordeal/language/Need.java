@@ -1,4 +1,5 @@
 package dev.ordeal.language;
+import dev.ordeal.environment.AlertSource;
 
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.ReadsDistributed;
@@ -45,15 +46,22 @@ public record Need(Position place, String word, Capability capability, String no
           add(needs, load, ScenarioForm.LONG_SESSIONS, Capability.SPARE_CONNECTIONS);
           add(needs, load, ScenarioForm.IDLE_CLIENTS, Capability.REAL_PROGRAMS);
           add(needs, load, ScenarioForm.APPLICATION, Capability.REAL_PROGRAMS);
-          load.get(ScenarioForm.APPLICATION)
-              .flatMap(WorkloadPlan.ApplicationLoad::http)
+          load.get(ScenarioForm.CONSUMER)
+              .filter(ConsumerPlan::createsFailoverSlot)
+              .ifPresent(_ -> needs.add(new Need(load.keyOf(ScenarioForm.CONSUMER), "failover", Capability.OWN_CONTAINERS)));
+          load.get(ScenarioForm.APPLICATION) .flatMap(WorkloadPlan.ApplicationLoad::http)
               .filter(http -> http.container() instanceof HttpApplication.Service)
               .map(_ -> load.keyOf(ScenarioForm.APPLICATION))
               .ifPresent(
                   place -> needs.add(new Need(place, "service", Capability.COMPOSE_PROJECT)));
         });
-    file.get(ScenarioForm.PROMISES)
-        .ifPresent(promises -> {
+    file.get(AlertsForm.ALERTS)
+        .ifPresent(source ->
+            needs.add(
+                source instanceof AlertSource.Started
+                    ? new Need(file.keyOf(AlertsForm.ALERTS), "rules", Capability.OWN_CONTAINERS)
+                    : new Need(file.keyOf(AlertsForm.ALERTS), "prometheus", Capability.RUNNING_CLUSTER)));
+    file.get(ScenarioForm.PROMISES) .ifPresent(promises -> {
           for (Field<Check> key : ScenarioForm.EACH_PROMISE) {
             ofPromise(key.name()).forEach(capability -> add(needs, promises, key, capability));
             if (promises.get(key).orElse(null) instanceof ReadsDistributed(var by)
@@ -109,7 +117,7 @@ public record Need(Position place, String word, Capability capability, String no
                       part,
                       Capability.REFERENCE_AGENT,
                       target instanceof Target.Named ? word : ""));
-          case POOLER -> needs.add(new Need(written.key(part), part, Capability.POOLER));
+          case POOLER -> needs.add(new Need(written.key(part), part, Capability.NODE_POOLERS));
           case CONSUL_AGENT ->
               needs.add(new Need(written.key(part), part, Capability.CONSUL_AGENTS));
           default -> {}
@@ -124,7 +132,10 @@ public record Need(Position place, String word, Capability capability, String no
       case StepAction.Injection fault -> fault.type().need();
       case StepAction.RunCommand command -> command.type().need();
       case StepAction.Switchover _ -> Capability.SWITCHOVER;
-      case StepAction.RollingRestart _ -> Capability.KUBERNETES;
+      case StepAction.RollingRestart _ -> Capability.ROLLING_RESTART;
+      case StepAction.RollingUpdate _ -> Capability.OWN_CONTAINERS;
+      case StepAction.TakeBackup _ -> Capability.BACKUPS;
+      case StepAction.RestorePoint _ -> Capability.RESTORE;
       case StepAction.ReplaceAgent _ -> Capability.BOTH_AGENTS;
       case StepAction.Failover _,
           StepAction.Reconfigure _,

@@ -1,4 +1,5 @@
 package dev.ordeal.language;
+import dev.ordeal.environment.AlertSource;
 
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
@@ -46,8 +47,7 @@ public record Scenario(
     Optional<String> incident,
     String basedOn,
     EnvironmentPlan plan,
-    WorkloadPlan workload,
-    Duration warmUp,
+    WorkloadPlan workload, Optional<AlertSource> alerts, Duration warmUp,
     Duration offset,
     Duration settle,
     boolean skipsMissingTargets,
@@ -77,8 +77,7 @@ public record Scenario(
         about,
         incident,
         basedOn,
-        otherPlan,
-        workload,
+        otherPlan, workload, alerts,
         warmUp,
         otherOffset,
         settle,
@@ -106,9 +105,7 @@ public record Scenario(
         title,
         about,
         incident,
-        basedOn,
-        plan,
-        workload,
+        basedOn, plan, workload, alerts,
         warmUp,
         offset,
         settle,
@@ -136,7 +133,7 @@ public record Scenario(
             .anyMatch(action ->
                 action instanceof StepAction.Reconfigure
                     || action instanceof StepAction.RunCommand
-                    || action instanceof StepAction.ReplaceAgent);
+                    || action instanceof StepAction.RollingUpdate || action instanceof StepAction.TakeBackup || action instanceof StepAction.ReplaceAgent);
   }
 
   /**

@@ -45,6 +45,8 @@ final class ScenarioForm {
           "Sessions that are opened before the first step and kept open.");
   static final Field<Duration> STATEMENT_LIMIT =
       Field.optional("statement-limit", Scalars.DURATION, "How long a client waits for an answer.");
+  static final Field<Duration> QUEUE_LIMIT =
+      Field.optional("queue-limit", Scalars.DURATION, "How long an operation waits for a free client before it fails.");
   static final Field<WorkloadPlan.Reconnect> RECONNECT =
       Field.optional(
           "reconnect",
@@ -87,8 +89,7 @@ final class ScenarioForm {
           REGISTERS,
           REGISTER_KEYS,
           LONG_SESSIONS,
-          STATEMENT_LIMIT,
-          RECONNECT,
+          STATEMENT_LIMIT, QUEUE_LIMIT, RECONNECT,
           BESIDE_NODES,
           IDLE_CLIENTS,
           IDLE_INTERVAL,
@@ -183,7 +184,7 @@ final class ScenarioForm {
   static final Field<List<Step>> STEPS =
       Field.required(
           "steps",
-          Shapes.partlyListOf("steps", new StepForm()),
+          new StepList(),
           "Faults, operations and conditions, in order.");
   static final List<Field<Check>> EACH_PROMISE =
       Promises.ALL.stream().map(PromiseType::field).toList();
@@ -210,9 +211,7 @@ final class ScenarioForm {
           ABOUT,
           INCIDENT,
           ENVIRONMENT,
-          NEEDS,
-          WORKLOAD,
-          FIRST_LEADER,
+          NEEDS, WORKLOAD, AlertsForm.ALERTS, FIRST_LEADER,
           WARM_UP,
           OFFSET,
           SETTLE,

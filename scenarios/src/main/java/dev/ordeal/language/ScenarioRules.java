@@ -58,7 +58,9 @@ final class ScenarioRules {
     file.get(PROMISES).ifPresent(promises -> promises(file, promises, problems));
     file.get(EXPECTED, new TreeMap<>())
         .forEach((agent, expectation) -> expected(file, agent, expectation, problems));
-    if (plan.isPresent()) {
+    AlertsForm.check(file, problems);
+ if (plan.isPresent()) {
+ if (steps.size() == WrittenStep.all(file).size()) { RestoreRules.check(file, steps, plan.get(), problems); }
       sessions(file, plan.get(), problems);
       firstLeader(file, plan.get(), problems);
       ApplicationForm.check(file, problems);

@@ -81,7 +81,19 @@ public sealed interface StepAction {
 
   record Switchover(Optional<Target> to) implements Request {}
 
-  record RollingRestart() implements Request {}
+  /** Restarts or updates all nodes, the primary last and after a switchover. */
+  sealed interface Rolling extends Request {}
+
+  record RollingRestart() implements Rolling {}
+
+  /** With neither, the nodes get new containers of their present image. */
+  record RollingUpdate(Optional<String> image, Optional<String> patroni) implements Rolling {}
+
+  /** Takes a full backup of the primary. */
+  record TakeBackup() implements StepAction {}
+
+  /** Names a moment to which a backup can be restored. */
+  record RestorePoint(String name) implements StepAction {}
 
   record Failover(Target to) implements Request {}
 

@@ -261,7 +261,7 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
       case Target.ByRole role -> role.role() == Target.RoleWord.PROXY;
       case Target.Named named ->
           plan.stream()
-              .flatMap(found -> found.route().members().stream())
+              .flatMap(found -> found.routeMembers().stream())
               .anyMatch(proxy -> proxy.value().equals(named.name()));
       case Target.ByFault _, Target.Remembered _, Target.Group _ -> false;
     };

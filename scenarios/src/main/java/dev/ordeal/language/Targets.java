@@ -17,7 +17,7 @@ final class Targets {
       case StepAction.Heal each -> List.of(each.target());
       case StepAction.Failover each -> List.of(each.to());
       case StepAction.RestartServer each -> List.of(each.target());
-      case StepAction.RollingRestart _ -> List.of();
+      case StepAction.Rolling _, StepAction.TakeBackup _, StepAction.RestorePoint _ -> List.of();
       case StepAction.Reinitialize each -> List.of(each.target());
       case StepAction.ReplaceAgent each -> List.of(each.target());
       case StepAction.Schedule each -> of(each.request());

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param besideNodes whether one more client per node writes directly to that node's server
  * @param idle clients that keep a session through the primary port and rarely use it
  * @param application the calls of the user's application
+ * @param queueLimit how long an operation waits for a free client
  */
 public record WorkloadPlan(
     double writesPerSecond,
@@ -34,7 +35,10 @@ public record WorkloadPlan(
     Optional<IdleClients> idle,
     Optional<ApplicationLoad> application,
     List<BackgroundJob> background,
-    Optional<ConsumerPlan> consumer) {
+    Optional<ConsumerPlan> consumer, Duration queueLimit) {
+  /** Enough for a late wake-up, which hands out many operations at once. */
+  public static final Duration USUAL_QUEUE_LIMIT = Duration.ofMillis(100);
+
 
   public WorkloadPlan {
     background = List.copyOf(background);

@@ -1,4 +1,5 @@
 package dev.ordeal.language;
+import dev.ordeal.yaml.Problems;
 
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
@@ -13,7 +14,7 @@ record WrittenStep(LocatedNode node) {
   static List<WrittenStep> all(Values file) {
     return file.mapping().at(ScenarioForm.STEPS.name()).stream()
         .filter(LocatedNode.Sequence.class::isInstance)
-        .flatMap(steps -> ((LocatedNode.Sequence) steps).items().stream())
+        .flatMap(steps -> StepList.unrolled((LocatedNode.Sequence) steps, new Problems()).stream())
         .map(WrittenStep::new)
         .toList();
   }

@@ -7,16 +7,17 @@ import java.util.Optional;
 
 /**
  * Hands each due operation to an idle client of its pool. Without an idle client the operation
- * waits briefly, since a late wake-up hands out many at once; then it is recorded as not sent. Used
+ * waits for a while; then it is recorded as not sent. Used
  * by one task.
  */
 final class OperationStream implements OpenLoop.Receiver {
-  private static final long WAIT_LIMIT_NS = Duration.ofMillis(100).toNanos();
+  
   private final ClientPool pool;
   private final OperationLog log;
   private final String path;
   private final Source source;
   private final long endOfStartUpNs;
+ private final long waitLimitNs;
   private final Deque<DueOperation> waiting = new ArrayDeque<>();
 
   /** Creates the operation that is due. */
@@ -27,7 +28,8 @@ final class OperationStream implements OpenLoop.Receiver {
   /**
    * @param startUp for how long from now no operation is given up
    */
-  OperationStream(ClientPool pool, OperationLog log, String path, Source source, Duration startUp) {
+  OperationStream(ClientPool pool, OperationLog log, String path, Source source, Duration startUp, Duration waitLimit) {
+ this.waitLimitNs = waitLimit.toNanos();
     this.endOfStartUpNs = log.nowNs() + startUp.toNanos();
     this.pool = pool;
     this.log = log;
@@ -41,7 +43,7 @@ final class OperationStream implements OpenLoop.Receiver {
     dispatch();
     while (!waiting.isEmpty()
         && log.nowNs() >= endOfStartUpNs
-        && log.nowNs() - waiting.getFirst().dueNs() > WAIT_LIMIT_NS) {
+        && log.nowNs() - waiting.getFirst().dueNs() > waitLimitNs) {
       notSent(waiting.removeFirst());
     }
   }

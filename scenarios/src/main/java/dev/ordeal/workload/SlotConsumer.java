@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /**
  * Reads a logical slot through the primary port, and confirms what it has received. It never
- * creates the slot, and continues at the slot's position.
+ * creates the slot again, and continues at the slot's position.
  */
 final class SlotConsumer {
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(2);
@@ -39,7 +39,8 @@ final class SlotConsumer {
   /** Where the tables were last emptied. */
   private Lsn emptied = new Lsn(0);
 
-  private boolean stopped;
+  private boolean wasEmptied;
+ private boolean stopped;
   private volatile boolean hasRead;
 
   SlotConsumer(World world, Recorder recorder, Sessions sessions, ConsumerPlan plan) {
@@ -55,7 +56,7 @@ final class SlotConsumer {
 
   void run() {
     while (true) {
-      try (ChangeStream stream = sessions.openChangeStream(plan.slot(), LOGIN_LIMIT)) {
+      try (ChangeStream stream = open()) {
         while (true) {
           long askedNs = recorder.nowNs();
           ChangeStream.Batch batch = stream.read(READ_LIMIT);
@@ -76,6 +77,18 @@ final class SlotConsumer {
     }
   }
 
+  private ChangeStream open() throws SessionFailure {
+    if (plan.createsFailoverSlot() && !hasRead) {
+      sessions.createFailoverSlot(plan.slot(), READ_LIMIT);
+    }
+    return sessions.openChangeStream(plan.slot(), LOGIN_LIMIT);
+  }
+
+  /** Whether a read that began after this instant has found nothing. */
+  synchronized boolean isIdleSince(long sinceNs) {
+    return idleNs.filter(askedNs -> askedNs >= sinceNs).isPresent();
+  }
+
   /** The slot may still hold rows of an earlier trial, with the same writers and numbers. */
   private synchronized List<ChangeStream.Append> ofThisTrial(ChangeStream.Batch batch) {
     batch
@@ -84,6 +97,7 @@ final class SlotConsumer {
         .ifPresent(position -> {
           emptied = position;
           received.clear();
+ wasEmptied = true;
         });
     return batch.end().filter(end -> end.compareTo(emptied) < 0).isPresent()
         ? List.of()
@@ -94,6 +108,14 @@ final class SlotConsumer {
     idleNs = Optional.empty();
     appends.forEach(
         row -> received.computeIfAbsent(row.writer(), _ -> new TreeSet<>()).add(row.number()));
+    if (!stopped && (wasEmptied || !appends.isEmpty())) {
+      recorder.record(
+          new Event.ChangesArrived(
+              recorder.nowNs(), plan.slot(), wasEmptied,
+              appends.stream().map(ChangeStream.Append::writer).toList(),
+              appends.stream().map(ChangeStream.Append::number).toList()));
+      wasEmptied = false;
+    }
     if (!stopped && last.filter(state -> state.error().equals(error)).isEmpty()) {
       last = Optional.of(new Event.ConsumerState(recorder.nowNs(), plan.slot(), error));
       recorder.record(last.get());

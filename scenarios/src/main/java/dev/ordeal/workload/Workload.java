@@ -1,4 +1,6 @@
 package dev.ordeal.workload;
+import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 
 import static dev.ordeal.evidence.OperationKind.APPEND;
 import static dev.ordeal.evidence.OperationKind.READ_LATEST;
@@ -199,6 +201,15 @@ public final class Workload {
    * recorded as indefinite.
    */
   public void stop() {
+    stop(_ -> {});
+  }
+
+  /**
+   * The same with time for the consumer of a slot.
+   *
+   * @param awaitConsumer may wait for the condition that the consumer has read all changes
+   */
+  public void stop(Consumer<BooleanSupplier> awaitConsumer) {
     idle.ifPresent(IdleClients::stop);
     loops.forEach(OpenLoop::stop);
     longSessions.forEach(LongSessionClient::endOfRun);
@@ -210,8 +221,13 @@ public final class Workload {
       world.sleep(Duration.ofMillis(10));
     }
     log.endAll();
-    consumer.ifPresent(SlotConsumer::stop);
-    group.kill();
+    long endNs = recorder.nowNs();
+    try {
+      consumer.ifPresent(each -> awaitConsumer.accept(() -> each.isIdleSince(endNs)));
+    } finally {
+      consumer.ifPresent(SlotConsumer::stop);
+      group.kill();
+    }
   }
 
   /** The writers that sent an append, sorted; their rows are collected for the checks. */
@@ -309,7 +325,7 @@ public final class Workload {
             log,
             entry.path(),
             source,
-            sessions.areShared() ? SHARED_START_UP : Duration.ZERO);
+            sessions.areShared() ? SHARED_START_UP : Duration.ZERO, plan.queueLimit());
     var loop = new OpenLoop(world, recorder, perSecond, phase, stream);
     loops.add(loop);
     loopTasks.add(group.spawnDedicated(name, loop::run));

@@ -45,7 +45,7 @@ public record LibraryRun(String file, String store, String agent) {
           "canaries/two-writers.yaml",
           "busy/blackout.yaml",
           "busy/replica-is-tagged-before-a-failover.yaml",
-          "busy/primary-loses-power-while-busy.yaml");
+          "busy/primary-loses-power-while-busy.yaml", "maintenance/rolling-update.yaml", "maintenance/switchovers-without-errors.yaml");
 
   /**
    * They need `change-address`, or have a lease shorter than Consul's elections; the folder {@code
@@ -110,7 +110,7 @@ public record LibraryRun(String file, String store, String agent) {
   /** In a mixed cluster, {@code patroni} means one more node under Patroni. */
   private boolean suitsAgent() {
     return agent.equals(REFERENCE)
-        || Set.of("", "production", "consul").contains(folder())
+        || Set.of("", "production", "consul", "backups", "streams", "alerts").contains(folder())
         || file.startsWith("mixed/mixed-")
         || file.endsWith("-checkpoint.yaml")
         || ALSO_FOR_PATRONI.contains(file);
@@ -123,7 +123,7 @@ public record LibraryRun(String file, String store, String agent) {
   private boolean suitsStore() {
     return switch (folder()) {
       case "consul" -> store.equals("consul");
-      case "fast-failover", "health" -> store.equals(ETCD);
+      case "fast-failover", "health", "maintenance", "backups", "streams", "alerts" -> store.equals(ETCD);
       case "busy" -> store.equals(ETCD) || file.contains("blackout");
       case "commands" -> store.equals(ETCD) || file.contains("volume");
       case "production" -> store.equals(ETCD) || file.matches(".*/(secured|account|certificate).*");

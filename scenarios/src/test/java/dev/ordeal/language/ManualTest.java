@@ -50,6 +50,10 @@ class ManualTest {
   private static final Path DRILLS = HOME.resolve("docs/drills.md");
   private static final Path KUBERNETES = HOME.resolve("docs/kubernetes.md");
   private static final Path BUSY = HOME.resolve("docs/busy-database.md");
+  private static final Path MAINTENANCE = HOME.resolve("docs/maintenance.md");
+  private static final Path BACKUPS = HOME.resolve("docs/backups.md");
+  private static final Path STREAMS = HOME.resolve("docs/change-streams.md");
+  private static final Path ALERTS = HOME.resolve("docs/alerts.md");
   private static final Path APPLICATIONS = HOME.resolve("docs/applications.md");
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```yaml\n(.*?)^```$");
   private static final Pattern CODE = Pattern.compile("(?ms)^```yaml\n.*?^```$|`[^`\n]+`");
@@ -75,7 +79,7 @@ class ManualTest {
   /** What every promise needs to see something. */
   private static final String ALL_CLIENTS =
       "workload: { writes: 100/s, reads: 50/s, registers: 20/s, long-sessions: 3, idle-clients: 9"
-          + ", application: { rate: 9/s }, consumer: { slot: feed } }\n"
+          + ", application: { rate: 9/s }, consumer: { slot: feed } }\n" + "alerts: { rules: rules.yml }\nsteps: [backup: {}, restore-point: before, kill: leader]\n"
           + SECURED;
 
   @TestFactory
@@ -95,8 +99,7 @@ class ManualTest {
             STORES,
             PRODUCTION,
             BUSY,
-            KUBERNETES,
-            APPLICATIONS)) {
+            KUBERNETES, MAINTENANCE, BACKUPS, STREAMS, ALERTS, APPLICATIONS)) {
       String text = Files.readString(page);
       List<MatchResult> examples = EXAMPLE.matcher(text).results().toList();
       assertThat(examples).isNotEmpty();
@@ -169,7 +172,7 @@ class ManualTest {
     }
     Set<String> missing = missing(schema, SCENARIOS);
     for (Path page :
-        List.of(WORKLOAD, STEPS, FAULTS, PROMISES, APPLICABILITY, APPLICATIONS, BUSY)) {
+        List.of(WORKLOAD, STEPS, FAULTS, PROMISES, APPLICABILITY, APPLICATIONS, BUSY, MAINTENANCE, BACKUPS, STREAMS, ALERTS)) {
       missing.retainAll(missing(schema, page));
     }
     assertThat(missing).isEmpty();
@@ -183,6 +186,8 @@ class ManualTest {
     missing.retainAll(missing(EnvironmentReader.schema(), STORES));
     missing.retainAll(missing(EnvironmentReader.schema(), PRODUCTION));
     missing.retainAll(missing(EnvironmentReader.schema(), BUSY));
+missing.retainAll(missing(EnvironmentReader.schema(), MAINTENANCE));
+missing.retainAll(missing(EnvironmentReader.schema(), BACKUPS));
     missing.retainAll(missing(EnvironmentReader.schema(), DRILLS));
     missing.retainAll(missing(EnvironmentReader.schema(), KUBERNETES));
     assertThat(missing).isEmpty();
@@ -202,7 +207,7 @@ class ManualTest {
           EnvironmentLibrary.beside(EveryWordTest.RESOURCES),
           problems);
     } else {
-      ScenarioReader.read("example", completed(example), EnvironmentLibrary.shipped(), problems);
+      ScenarioReader.read(inRunFolder(), completed(example), EnvironmentLibrary.shipped(), problems);
     }
     return problems.inOrder().stream().map(Problem::message).toList();
   }

@@ -45,7 +45,7 @@ class IdleClientsTest {
             Optional.of(idle),
             Optional.empty(),
             List.of(),
-            Optional.empty());
+            Optional.empty(), WorkloadPlan.USUAL_QUEUE_LIMIT);
     SimulatedWorld.run(
         7,
         SimulationLimits.USUAL,

@@ -63,7 +63,7 @@ class SlotConsumerTest {
           var recorder = new MemoryRecorder(world);
           var consumer =
               new SlotConsumer(
-                  world, recorder, slot, new ConsumerPlan("feed", Duration.ofSeconds(1)));
+                  world, recorder, slot, new ConsumerPlan("feed", Duration.ofSeconds(1), false));
           var tasks = world.group("consumer");
           tasks.spawn("consumer", consumer::run);
           world.sleep(Duration.ofSeconds(10));

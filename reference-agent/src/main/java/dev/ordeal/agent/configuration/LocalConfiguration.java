@@ -30,8 +30,7 @@ public record LocalConfiguration(
     Optional<String> dcsWarning,
     Optional<BootstrapSection> bootstrap,
     PostgresqlSection postgresql,
-    WatchdogSection watchdog,
-    Tags tags,
+    WatchdogSection watchdog, Optional<PgBouncerSection> pgbouncer, Tags tags,
     Map<String, Object> postgresqlAsWritten) {
 
   public LocalConfiguration {
@@ -51,9 +50,7 @@ public record LocalConfiguration(
         dcsWarning,
         bootstrap,
         postgresql,
-        watchdog,
-        tags,
-        section);
+        watchdog, pgbouncer, tags, section);
   }
 
   /** Empty, with the problems noted, if any part is invalid. */
@@ -70,7 +67,8 @@ public record LocalConfiguration(
             ? Optional.of(BootstrapSection.of(root.section("bootstrap")))
             : Optional.empty();
     WatchdogSection watchdog = WatchdogSection.of(root.section("watchdog"));
-    Tags tags = new Tags(root.section("tags").values());
+    Optional<PgBouncerSection> pgbouncer = PgBouncerSection.of(root.section("pgbouncer"));
+ Tags tags = new Tags(root.section("tags").values());
     if (scope.isEmpty()
         || name.isEmpty()
         || restApi.isEmpty()
@@ -90,9 +88,7 @@ public record LocalConfiguration(
             DcsSections.warning(root),
             bootstrap,
             postgresql.get(),
-            watchdog,
-            tags,
-            root.section("postgresql").values()));
+            watchdog, pgbouncer, tags, root.section("postgresql").values()));
   }
 
   private static String namespace(String text) {

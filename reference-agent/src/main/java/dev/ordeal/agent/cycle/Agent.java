@@ -1,4 +1,5 @@
 package dev.ordeal.agent.cycle;
+import dev.ordeal.agent.policy.model.LeaderKey;
 
 import dev.ordeal.agent.policy.CyclePace;
 import dev.ordeal.agent.policy.election.Precedence;
@@ -53,6 +54,7 @@ public final class Agent {
   private final LogicalSlotTask logicalSlots;
   private final LeaderProbe leaderProbe;
   private final IsolationWatch isolation;
+ private final PoolerPause poolerPause;
   private final ConfigurationUpkeep configuration;
 
   private volatile DynamicSettings settings = DynamicSettings.DEFAULTS;
@@ -62,7 +64,12 @@ public final class Agent {
   private Optional<String> lastAwaited = Optional.empty();
   private volatile boolean stopped;
 
+  /** An agent without poolers. */
   public Agent(AgentParts parts, TaskGroup group) {
+    this(parts, Optional.empty(), group);
+  }
+
+  public Agent(AgentParts parts, Optional<Poolers> poolers, TaskGroup group) {
     this.parts = parts;
     this.world = parts.world();
     this.group = group;
@@ -117,7 +124,8 @@ public final class Agent {
             group,
             channel,
             new ServerJobs.RoleListener(requests::steppingDown, this::demoted, requests::primary));
-    this.actor = new ActionExecutor(parts, agentState, keeper, jobs, pending, wakes, work);
+    this.poolerPause = new PoolerPause(world, poolers, group, parts.log());
+ this.actor = new ActionExecutor(parts, agentState, keeper, jobs, pending, wakes, work, poolerPause);
   }
 
   /** The requests that the REST API can make. */
@@ -265,6 +273,9 @@ public final class Agent {
     publish(seen, decision, seen.isNamedLeader(), seen.job().isPresent());
     leaderProbe.keep(seen);
     isolation.keep(seen);
+    if (seen.storeReachable()) {
+      poolerPause.keep(seen.dueRequest(), seen.store().leader().map(LeaderKey::name));
+    }
     fastFailoverLog.report(seen, parts.log());
     logAwaited(seen);
     long jobsBefore = jobs.begun();

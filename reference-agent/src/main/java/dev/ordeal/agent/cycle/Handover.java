@@ -75,9 +75,7 @@ final class Handover {
   void run(
       Observation seen,
       List<String> candidates,
-      Duration stopLimit,
-      JobRunner.RunningJob work,
-      BooleanSupplier mayLead) {
+      Duration stopLimit, PoolerPause poolers, JobRunner.RunningJob work, BooleanSupplier mayLead) {
     Postgres postgres = parts.postgres();
     try {
       postgres.checkpoint();
@@ -89,10 +87,28 @@ final class Handover {
     }
     // Read while clients can still write: reading it after the stop would prolong the outage.
     StoreView store = parts.dcs().read();
-    if (!work.isCurrent() || !store.isLeader(seen.me())) {
+    requireLead(work.isCurrent() && store.isLeader(seen.me()));
+    Runnable resume = poolers.begin();
+    try {
+      requireLead(work.isCurrent());
+      stepDown(seen, store, candidates, stopLimit, work, mayLead, resume);
+    } finally {
+      resume.run();
+    }
+  }
+
+  private static void requireLead(boolean leads) {
+    if (!leads) {
       throw new PortFailure.Refused(
           "switchover canceled: this node lost the leader key or began another operation");
     }
+  }
+
+  /**
+   * @param keyPassed is run when this node no longer has the key
+   */
+  private void stepDown(Observation seen, StoreView store, List<String> candidates, Duration stopLimit, JobRunner.RunningJob work, BooleanSupplier mayLead, Runnable keyPassed) {
+    Postgres postgres = parts.postgres();
     work.changeKind(Job.Kind.DEMOTE);
     listener.steppingDown().run();
     Task stopping = group.spawn("stop", () -> postgres.stop(StopMode.FAST, stopLimit));
@@ -119,6 +135,7 @@ final class Handover {
       last.ifPresent(status -> parts.dcs().writeStatus(status, seen.me()));
       steps.releaseKey(seen.me());
     }
+    keyPassed.run();
     // If no candidate has all WAL yet, the server may still be sending it.
     if (handed && !stopping.join(LAST_PROCESSES)) {
       postgres.endLastProcesses();

@@ -1,4 +1,5 @@
 package dev.ordeal.agent.main;
+import dev.ordeal.agent.postgres.connection.PgBouncerConsoles;
 
 import dev.ordeal.agent.configuration.BadConfiguration;
 import dev.ordeal.agent.configuration.BootstrapSection;
@@ -179,7 +180,7 @@ public final class Program {
                 log,
                 reloading::reload,
                 exit -> end(code, exit, ended)),
-            group);
+ Optional.of(new PgBouncerConsoles(() -> reloading.configuration().pgbouncer(), settings, group, log)), group);
     if (agent.isNameTaken()) {
       log.critical(NameInUse.refusal(identity.name()));
       exit(1);

@@ -1,4 +1,5 @@
 package dev.ordeal.agent.cycle;
+import java.util.Optional;
 
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
@@ -28,7 +29,7 @@ record CycleParts(AgentState agentState, JobRunner jobs, Observer observer, Acti
         agentState,
         jobs,
         new Observer(parts, agentState, keeper, jobs, pending, group, _ -> LeaderContact.NONE),
-        new ActionExecutor(parts, agentState, keeper, jobs, pending, wakes, work));
+        new ActionExecutor(parts, agentState, keeper, jobs, pending, wakes, work, new PoolerPause(parts.world(), Optional.empty(), group, parts.log())));
   }
 
   /** Observes and carries out {@code decision}; returns whether it took the key. */

@@ -24,7 +24,9 @@ record BarStyle(String legend, Color colour, Color textColour) {
       case ROUTES, ANSWERS -> onLight("", 0xE4EBF2);
       case CLOSED -> onLight("refuses connections", 0xF3C6B8);
       case CHANGING -> onLight("changes too often to draw", 0xA9A9A9);
-      case SILENT -> onLight("no answer", 0xC9C9C9);
+      case PENDING -> onLight("alert pending", 0xF7E3A1);
+ case FIRING -> onDark("alert firing", 0xA85400);
+ case SILENT -> onLight("no answer", 0xC9C9C9);
     };
   }
 

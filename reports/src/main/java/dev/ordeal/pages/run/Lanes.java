@@ -1,4 +1,5 @@
 package dev.ordeal.pages.run;
+import dev.ordeal.analysis.AlertSpan;
 
 import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Run;
@@ -51,6 +52,9 @@ final class Lanes {
     if (service.isEmpty()) {
       all.add(new Lane("store", List.of(lanes.store())));
     }
+    if (!run.evidence().list(Event.AlertsRead.class).isEmpty()) {
+      all.add(new Lane("alerts", lanes.alerts()));
+    }
     return all;
   }
 
@@ -62,17 +66,36 @@ final class Lanes {
           fault.healedNs().orElse(fault.failure().isPresent() ? fault.askedNs() : run.endNs());
       String text = fault.words() + fault.failure().map(why -> " (failed)").orElse("");
       Stretch bar = Stretch.of(fault.askedNs(), toNs, Kind.FAULT, text);
-      rows.stream()
-          .filter(row -> row.getLast().to() <= bar.from())
-          .filter(row -> row.getLast().from() + spacing <= bar.from())
-          .findFirst()
-          .orElseGet(() -> {
-            rows.add(new ArrayList<>());
-            return rows.getLast();
-          })
-          .add(bar);
+      rowFor(rows, bar.from(), spacing).add(bar);
     }
     return rows;
+  }
+
+  /** Alerts that are active at once are in different rows. */
+  private List<List<Stretch>> alerts() {
+    List<List<Stretch>> rows = new ArrayList<>();
+    rows.add(new ArrayList<>());
+    for (AlertSpan alert : AlertSpan.of(run)) {
+      rowFor(rows, Stretch.seconds(alert.fromNs()), 0)
+          .add(
+              Stretch.of(
+                  alert.fromNs(),
+                  alert.toNs().orElse(run.endNs()),
+                  alert.isFiring() ? Kind.FIRING : Kind.PENDING,
+                  alert.words() + (alert.isFiring() ? " fires" : " is pending")));
+    }
+    return rows;
+  }
+
+  /** The first row that is free at {@code from}, or a new one. */
+  private static List<Stretch> rowFor(List<List<Stretch>> rows, double from, double spacing) {
+    return rows.stream()
+        .filter(row -> row.isEmpty() || (row.getLast().to() <= from && row.getLast().from() + spacing <= from))
+        .findFirst()
+        .orElseGet(() -> {
+          rows.add(new ArrayList<>());
+          return rows.getLast();
+        });
   }
 
   private Lane node(String node) {

@@ -1,4 +1,5 @@
 package dev.ordeal.pages.run;
+import dev.ordeal.world.DurationText;
 
 import dev.ordeal.analysis.FaultMarkText;
 import dev.ordeal.analysis.Run;
@@ -101,6 +102,17 @@ final class NotableEvents {
       case Event.KubernetesChange change
           when change.aspect() == Aspect.EVENT || change.aspect() == Aspect.LEADER ->
           of(event, "kubernetes", change.object() + ": " + change.words());
+      case Event.BackupTaken backup ->
+          of(event, backup.node(), "backup %s taken in %s".formatted(backup.label(), DurationText.of(backup.atNs() - backup.startedNs())));
+      case Event.RestoreEnded restore ->
+          of(event, "run",
+              "restore to %s %s".formatted(
+                  restore.point().orElse("the end of the archive"),
+                  restore.failure().or(restore::unknown).map("failed: "::concat).orElse("took " + DurationText.of(restore.atNs() - restore.startedNs()))));
+      case Event.ConsumerState consumer ->
+          of(event, "consumer", consumer.error().map(error -> "read failed: " + explained(error)).orElse("reads slot " + consumer.slot()));
+      case Event.AlertChanged alert when alert.state() == Event.AlertChanged.State.INACTIVE ->
+          of(event, "alerts", "%s{%s} is no longer active".formatted(alert.name(), alert.labels()));
       case Event.Note note -> of(event, "run", note.words());
       case Event.RunEnded ended ->
           of(event, "run", ended.completed() ? "run finished" : "aborted: " + ended.reason());

@@ -9,7 +9,7 @@
   const RIGHT = 12;
   /** What fits between the margins of A4 and Letter, in pixels. */
   const PAPER = 680;
-  const DARK = new Set(["fault", "leader", "commits", "broken", "undecided", "detection", "election"]);
+  const DARK = new Set(["fault", "leader", "commits", "broken", "undecided", "firing", "detection", "election"]);
   const pen = document.createElement("canvas").getContext("2d");
   const seconds = d3.format(".3f");
   const otherClients = [["reads", 26], ["application", 48]].filter(([caption]) =>

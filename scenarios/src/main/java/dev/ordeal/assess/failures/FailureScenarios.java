@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param original the plan without any advice, whose limits the targeted failures exceed
  */
 public record FailureScenarios(
-    EnvironmentPlan plan, EnvironmentPlan original, Timings timings, RecoveryObjective objective) {
+    EnvironmentPlan plan, EnvironmentPlan original, Timings timings, RecoveryObjective objective, ClusterFeatures features) {
   private static final double LONGEST_IDLE_TIME = 300;
 
   /** The outage of a proxy with unknown settings, and of a busy machine. */
@@ -45,9 +45,9 @@ public record FailureScenarios(
             """
                 .formatted(
                     failure.title(),
-                    JsonMapper.shared().writeValueAsString(environment),
+                    features.environment(failure, JsonMapper.shared().writeValueAsString(environment)),
                     RecoveryObjective.WRITES_PER_SECOND,
-                    watchesSessions ? ", long-sessions: 2" : idleClients(failure),
+                    watchesSessions ? ", long-sessions: 2" : idleClients(failure) + features.workload(failure),
                     time(settle())));
     String first =
         reconfigure
@@ -58,14 +58,15 @@ public record FailureScenarios(
     boolean isSynchronous =
         plan.offers(Capability.SYNCHRONOUS_MODE) || first.contains("synchronous_mode");
     text.append(
-        PageFrame.resource(FailureScenarios.class, failure.word() + ".template")
+        features.fill(PageFrame.resource(FailureScenarios.class, failure.word() + ".template"))
             .replace("steps:\n", "steps:\n" + first)
             // The clients recover from their backlog before the healing.
             .replace("promises:\n", "  - wait: 2s\npromises:\n")
             .replace("${FAILOVER}", time(patience()))
             .replace("${LEASE}", time(timings.ttl() + timings.loopWait()))
             .replace("${ABSENCE}", time(absence()))
-            .replace("${CYCLE}", time(timings.loopWait() + 5))
+            .replace("${SLOT_COPY}", time(4 * timings.loopWait() + 10))
+ .replace("${CYCLE}", time(timings.loopWait() + 5))
             .replace("${CLOSING}", time(closing))
             .replace("${IDLE}", time(idleTime()))
             .replace("${CHECK}", time(checkTime()))
@@ -176,6 +177,10 @@ public record FailureScenarios(
           case API_OUTAGE -> absence() + 5;
           case POD_DELETED, POD_KILLED, NODE_DRAINED, REPLICA_KILLED -> 10 + cycle;
           case ROLLING_RESTART -> 20.0 * plan.nodes().size();
+          case POOLED_MAINTENANCE -> (3 + cycle) * (plan.nodes().size() + 1);
+          case RESTORE -> 15 + failover;
+          case CHANGE_STREAM -> 4 * cycle + 10 + failover;
+          case ALERTS -> 90 + failover;
           case FULL_DISK, LONE_PRIMARY -> patience();
           case IDLE_SESSIONS -> 2 * idleTime();
           case PROXY_LOSS, REPLICA_LOSS -> expected.isEmpty() ? 5 : failover;

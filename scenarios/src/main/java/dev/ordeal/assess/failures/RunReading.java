@@ -148,6 +148,11 @@ public final class RunReading {
             Map.entry("leaders-at-once", Harm.TWO_PRIMARIES),
             Map.entry("writes-refused", Harm.MISROUTED),
             Map.entry("writes-out", Harm.TOO_SLOW),
+            Map.entry("requests-failed", Harm.FAILED_REQUESTS),
+            Map.entry("backup-restores", Harm.NOT_RESTORABLE),
+            Map.entry("changes-delivered", Harm.MISSED_CHANGES),
+            Map.entry("alert-fires", Harm.NO_ALERT),
+            Map.entry("alerts-resolve", Harm.NO_ALERT),
             Map.entry("leader-changes", Harm.FALSE_FAILOVER),
             Map.entry("old-sessions-closed", Harm.HANGING_SESSIONS))) {
       if (isBroken(harm.getKey())) {

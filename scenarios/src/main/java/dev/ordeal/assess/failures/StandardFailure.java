@@ -35,7 +35,11 @@ public enum StandardFailure {
   API_OUTAGE("the primary cannot reach the API server"),
   REPLICA_KILLED("all processes of a replica's pod are killed"),
   OPERATOR_ABSENT("the primary is cut off while the operator is stopped"),
-  ROLLING_RESTART("all pods are restarted");
+  ROLLING_RESTART("all pods are restarted"),
+  POOLED_MAINTENANCE("all nodes are restarted behind the pooler"),
+  RESTORE("a backup is restored after a failover"),
+  CHANGE_STREAM("the primary loses power while a logical slot is read"),
+  ALERTS("the primary loses power, and somebody should be told");
 
   /** Those that exist both on Kubernetes and elsewhere. */
   private static final Set<StandardFailure> EVERYWHERE =
@@ -58,14 +62,19 @@ public enum StandardFailure {
   }
 
   /**
-   * Whether it serves to test one rule, and so runs only if that predicts a harm, or on request.
+   * Whether it runs only on request, or if it tests a rule that predicts a harm or a feature that the cluster has.
    */
   public boolean isTargeted() {
     return compareTo(LONE_PRIMARY) >= 0 && !needsKubernetes();
   }
 
   private boolean needsKubernetes() {
-    return compareTo(POD_DELETED) >= 0;
+    return compareTo(POD_DELETED) >= 0 && !concernsFeature();
+  }
+
+  /** Whether it tests a feature that only some clusters have; see {@link ClusterFeatures}. */
+  public boolean concernsFeature() {
+    return compareTo(POOLED_MAINTENANCE) >= 0;
   }
 
   /** Whether it has a meaning for that kind of cluster; otherwise it is not mentioned. */

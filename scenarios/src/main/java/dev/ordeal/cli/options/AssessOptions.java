@@ -1,4 +1,7 @@
 package dev.ordeal.cli.options;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.util.Objects;
 
 import dev.ordeal.assess.Assessor;
 import dev.ordeal.assess.failures.RecoveryObjective;
@@ -50,6 +53,12 @@ public final class AssessOptions {
       description = "Leaves out failures whose risk you accept.")
   private List<String> without = List.of();
 
+  @Option(
+      names = "--alerts",
+      paramLabel = "RULES",
+      description = "Your Prometheus rule file or, for a drill, the URL of your Prometheus.")
+  private @Nullable String alerts;
+
   @Option(names = "--no-proof", description = "Gives advice without trying it.")
   private boolean noProof;
 
@@ -73,7 +82,7 @@ public final class AssessOptions {
 
   /** The same for the same options. */
   public String identity() {
-    return Arrays.asList(rto, rpo, quick, only, without, noProof, world, seed).toString();
+    return Arrays.asList(rto, rpo, quick, only, without, noProof, world, seed) + Objects.toString(alerts, "");
   }
 
   public Assessor.Request request(boolean mayLoseCommits, List<String> errors) {
@@ -106,7 +115,17 @@ public final class AssessOptions {
             : noProof ? Assessor.Depth.RUNS : Assessor.Depth.RUNS_WITH_ADVICE,
         TrialOptions.isSimulated(world, errors) && !plan,
         Seeds.orRandom(seed),
-        mayLoseCommits);
+        mayLoseCommits, Optional.ofNullable(alerts).map(given -> alertSource(given, errors)));
+  }
+
+  private static String alertSource(String given, List<String> errors) {
+    if (given.matches("https?:/.*")) {
+      return given;
+    }
+    if (!Files.isRegularFile(Path.of(given))) {
+      errors.add("--alerts: there is no file " + TerminalText.line(given) + "; name a file of Prometheus rules");
+    }
+    return Path.of(given).toAbsolutePath().normalize().toString();
   }
 
   private static Optional<Double> seconds(

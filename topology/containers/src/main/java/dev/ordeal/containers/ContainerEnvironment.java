@@ -1,4 +1,9 @@
 package dev.ordeal.containers;
+import dev.ordeal.environment.running.Alerts;
+import dev.ordeal.live.audit.ArchiveBackups;
+import dev.ordeal.environment.AlertSource;
+import dev.ordeal.environment.running.Operations;
+import dev.ordeal.environment.running.Backups;
 
 import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.containers.application.ApplicationHost;
@@ -396,6 +401,27 @@ public final class ContainerEnvironment
   @Override
   public BackgroundJob.Running startBackground(List<BackgroundJob> jobs) {
     return BackgroundWork.start(plan, containers(), database().orElseThrow(), jobs);
+  }
+
+  @Override
+  public Operations operations() {
+    return new OwnOperations(world, this, toxiproxyLinks());
+  }
+
+  @Override
+  public boolean isReusable() {
+    return super.isReusable() && !containers().hasReplacedNodes();
+  }
+
+  @Override
+  public Backups backups() {
+    Login superuser = clients().logins().superuser().orElseThrow();
+    return new ArchiveBackups(world, containers().addresses(), superuser, this::runOn, () -> RestoreContainer.start(plan, containers(), superuser));
+  }
+
+  @Override
+  public Alerts watch(AlertSource source) {
+    return PrometheusContainer.start(world, plan, containers(), (AlertSource.Started) source, clients().logins().workload());
   }
 
   @Override

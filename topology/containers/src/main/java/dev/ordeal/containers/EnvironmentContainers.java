@@ -1,4 +1,9 @@
 package dev.ordeal.containers;
+import dev.ordeal.environment.EnvironmentFailed;
+import java.util.concurrent.CopyOnWriteArrayList;
+import dev.ordeal.environment.plan.PoolerPlan;
+import com.google.common.base.Throwables;
+import org.testcontainers.containers.ContainerLaunchException;
 
 import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.containers.configuration.CertificateFiles;
@@ -47,6 +52,11 @@ public final class EnvironmentContainers implements ContainerSet {
   private final Optional<CertificateFiles> certificates;
   private final StoreLaunch store;
   private final Keepalived keepalived;
+  private final World world;
+  private final EnvironmentPlan plan;
+
+  /** The stopped containers that nodes had before an update, which are kept for their logs. */
+  private final List<MemberContainer> replaced = new CopyOnWriteArrayList<>();
 
   /** Creates the network and the volumes; the containers are created when they start. */
   EnvironmentContainers(
@@ -56,7 +66,9 @@ public final class EnvironmentContainers implements ContainerSet {
       Optional<Secrets> secrets,
       String id) {
     data = plan.storage().data().map(source -> new DataCache(engine, plan, source, id));
-    this.secrets = secrets;
+    this.world = world;
+ this.plan = plan;
+ this.secrets = secrets;
     certificates = secrets.map(each -> new CertificateFiles(each, plan.nodes()));
     Map<String, String> labels = ContainerEngine.labels(id);
     network = OwnNetwork.create(engine, id, labels);
@@ -83,8 +95,8 @@ public final class EnvironmentContainers implements ContainerSet {
     for (ProxyPlan proxy : plan.route().proxies()) {
       members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id));
     }
-    for (NodeName node : plan.nodes()) {
-      members.put(node, store.node(nodePlan(plan, node, id)).on(engine, network, id));
+    plan.frontPooler().ifPresent(pooler -> members.put(PoolerPlan.MEMBER, poolerPlan(pooler).on(engine, network, id)));
+    for (NodeName node : plan.nodes()) { members.put(node, store.node(nodePlan(plan, node, id)).on(engine, network, id));
       member(node).delayKills(world, "postgres");
     }
     members.forEach((name, member) -> volumes.disk(name).ifPresent(member::useDisk));
@@ -140,6 +152,47 @@ public final class EnvironmentContainers implements ContainerSet {
     return proxy.options().isolated() ? usual.with(Privileges.ISOLATED).withUser("root") : usual;
   }
 
+  private MemberContainerPlan poolerPlan(PoolerPlan pooler) {
+    return bare(PoolerPlan.MEMBER, new MemberImages(plan).tools())
+        .withFile(PoolerConfiguration.FILE, PoolerConfiguration.inFrontOf(plan.proxyNames().getFirst(), pooler))
+        .withCommand(List.of(MemberContainerPlan.INIT, "--", "start-pooler", "--foreground"));
+  }
+
+  /** Those that the scripts for the archive need. */
+  static Map<String, String> archiveVariables(EnvironmentPlan plan) {
+    return plan.usesPgBackRest() ? Map.of("ORDEAL_ARCHIVE", "pgbackrest") : Map.of();
+  }
+
+  /** A further container, with a certificate that the members accept if they demand one. */
+  MemberContainerPlan withClientCertificate(MemberContainerPlan further) {
+    return secrets
+        .map(each -> further.withFile(Secrets.MEMBER_FILE, each.issue(plan.nodes().getFirst(), addresses, Optional.empty()).bundle()))
+        .orElse(further);
+  }
+
+  /** Starts a stopped node in a new container of {@code image}, with the same address and volumes. */
+  void replace(NodeName node, String image) {
+    ContainerEngine engine = ContainerEngine.connect();
+    MemberContainer old = member(node);
+    var formerName = new NodeName("before-" + (replaced.size() + 1) + "-" + node);
+    old.leave();
+    engine.client().renameContainerCmd(old.id()).withName(id() + "-" + formerName).exec();
+    replaced.add(MemberContainer.existing(engine, network, formerName, old.id()));
+    MemberContainer fresh = store.node(nodePlan(plan, node, id()).withImage(image)).on(engine, network, id());
+    fresh.delayKills(world, "postgres");
+    volumes.disk(node).ifPresent(fresh::useDisk);
+    members.put(node, fresh);
+    try {
+      fresh.container().start();
+    } catch (ContainerLaunchException e) {
+      throw new EnvironmentFailed("could not start " + image + ": " + Throwables.getRootCause(e).getMessage(), e);
+    }
+  }
+
+  boolean hasReplacedNodes() {
+    return !replaced.isEmpty();
+  }
+
   private MemberContainerPlan nodePlan(EnvironmentPlan plan, NodeName node, String id) {
     Map<String, String> environment = new LinkedHashMap<>();
     environment.put(
@@ -150,7 +203,8 @@ public final class EnvironmentContainers implements ContainerSet {
         UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
     // SQL shows it as a signed number, and pg_controldata as an unsigned one.
     environment.put("ORDEAL_SYSTEM_IDENTIFIER", Long.toString(hash >>> 1));
-    if (plan.skewableClocks()) {
+    environment.putAll(archiveVariables(plan));
+ if (plan.skewableClocks()) {
       environment.put("ORDEAL_SKEWABLE", "1");
     }
     if (!plan.agent().later().isEmpty()) {
@@ -163,7 +217,7 @@ public final class EnvironmentContainers implements ContainerSet {
             .withVariables(environment)
             .withCommand(plan.storage().hasChecksums() ? List.of() : NoChecksums.NODE_COMMAND)
             .withVolumes(mounts);
-    return plan.pooler()
+    return plan.nodePooler()
         .map(pooler ->
             usual.withFile(
                 PoolerConfiguration.FILE, PoolerConfiguration.of(pooler, plan.security())))
@@ -249,7 +303,8 @@ public final class EnvironmentContainers implements ContainerSet {
   List<MemberContainer> all() {
     List<MemberContainer> all = new ArrayList<>(members.values());
     all.addAll(keepalived.containers());
-    all.add(toxiproxy);
+    all.addAll(replaced);
+ all.add(toxiproxy);
     return all;
   }
 

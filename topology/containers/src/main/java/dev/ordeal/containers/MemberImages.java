@@ -1,4 +1,6 @@
 package dev.ordeal.containers;
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.running.Operation;
 
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.store.DerivedImage;
@@ -73,6 +75,25 @@ record MemberImages(EnvironmentPlan plan) {
     return node(plan.agent().imageOf(plan.nodes().getFirst()));
   }
 
+  /**
+   * The image to which a node is updated, before the store adds to it; both are built if necessary.
+   *
+   * @throws EnvironmentFailed if there is no such image
+   */
+  String updated(Operation.UpdateNode update) {
+    String present = node(plan.agent().imageOf(update.node()));
+    Optional<DerivedImage> derived = update.patroni().map(release -> version("patroni", present, release));
+    derived.ifPresent(StoreImages::buildIfNeeded);
+    String image = update.image().or(() -> derived.map(DerivedImage::name)).orElse(present);
+    try {
+      ContainerEngine.connect().versions(image);
+    } catch (EnvironmentFailed missing) {
+      throw new EnvironmentFailed("could not find the image '%1$s'; run docker pull %1$s, or build it".formatted(image), missing);
+    }
+    EnvironmentContainers.storeLaunch(plan, Optional.empty()).derivedImages(List.of(image)).forEach(StoreImages::buildIfNeeded);
+    return image;
+  }
+
   /** Builds those that are missing or outdated. */
   void build() {
     Images images = plan.images();
@@ -105,6 +126,9 @@ record MemberImages(EnvironmentPlan plan) {
     names.forEach(image -> versions.putAll(engine.versions(image)));
     if (plan.pooler().isEmpty()) {
       versions.remove("pgbouncer");
+    }
+    if (!plan.usesPgBackRest()) {
+      versions.remove("pgbackrest");
     }
     return versions;
   }

@@ -1,4 +1,5 @@
 package dev.ordeal.containers;
+import java.util.Objects;
 
 import dev.ordeal.containers.engine.BlockDisk;
 import dev.ordeal.containers.engine.ContainerEngine;
@@ -20,7 +21,8 @@ final class MemberVolumes {
   /** Stands for the archive among the owners of volumes. */
   static final NodeName ARCHIVE = new NodeName("ordeal-wal-archive");
 
-  private static final int STORE_MEGABYTES = 512;
+  private static final String ARCHIVE_FOLDER = "/var/lib/wal-archive";
+ private static final int STORE_MEGABYTES = 512;
 
   private final EnvironmentPlan plan;
   private final Optional<DiskKeeper> keeper;
@@ -51,7 +53,8 @@ final class MemberVolumes {
       disks.putAll(keeper.get().create(sizes));
     }
     if (plan.hasArchive()) {
-      sizes.put(ARCHIVE, plan.diskMegabytes());
+      // It also has the backups, and takes only the memory that it uses.
+ sizes.put(ARCHIVE, 3 * plan.diskMegabytes());
     }
     sizes.forEach((owner, size) -> {
       BlockDisk disk = disks.get(owner);
@@ -85,11 +88,15 @@ final class MemberVolumes {
     Map<String, String> mounts = new LinkedHashMap<>();
     if (plan.nodes().contains(member)) {
       mount(member, "/var/lib/postgresql/data", mounts);
-      mount(ARCHIVE, "/var/lib/wal-archive", mounts);
+      mount(ARCHIVE, ARCHIVE_FOLDER, mounts);
     } else {
       mount(member, "/var/lib/ordeal-disk", mounts);
     }
     return mounts;
+  }
+
+  Map<String, String> readOnlyArchive() {
+    return Map.of(ARCHIVE_FOLDER, Objects.requireNonNull(volumes.get(ARCHIVE)).name() + ":ro");
   }
 
   private void mount(NodeName owner, String point, Map<String, String> mounts) {

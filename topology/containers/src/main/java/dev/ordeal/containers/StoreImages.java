@@ -54,6 +54,10 @@ public final class StoreImages {
     build(SCRIPT, Keepalived.IMAGE, List.of("keepalived"));
   }
 
+  static void buildPrometheus() {
+    build(SCRIPT, PrometheusContainer.IMAGE, List.of("prometheus"));
+  }
+
   private static void requireOwn(String image) {
     ContainerEngine engine = ContainerEngine.connect();
     try {

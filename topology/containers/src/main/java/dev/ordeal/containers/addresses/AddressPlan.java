@@ -44,13 +44,13 @@ public final class AddressPlan implements Addresses {
     this.subnet = subnet;
     this.virtualAddress = plan.virtualAddress().map(_ -> subnet.container(VIRTUAL));
     this.links = LinkList.of(plan);
-    if (plan.route().members().size() > FIRST_STORE_MEMBER - FIRST_OF_ROUTE) {
+    if (plan.routeMembers().size() > FIRST_STORE_MEMBER - FIRST_OF_ROUTE) {
       throw new IllegalArgumentException(
           "too many members on the route; at most "
               + (FIRST_STORE_MEMBER - FIRST_OF_ROUTE)
               + " are supported");
     }
-    assign(plan.route().members(), FIRST_OF_ROUTE);
+    assign(plan.routeMembers(), FIRST_OF_ROUTE);
     assign(plan.store().members(), FIRST_STORE_MEMBER);
     assign(plan.nodes(), FIRST_NODE);
     for (Link link : links) {

@@ -131,7 +131,7 @@ public final class HaproxyConfiguration {
                 + " "
                 + node
                 + ":"
-                + (plan.pooler().isPresent() ? ServicePorts.POOLER : ServicePorts.POSTGRESQL)
+                + (plan.nodePooler().isPresent() ? ServicePorts.POOLER : ServicePorts.POSTGRESQL)
                 + (http ? agentCheck(plan, proxy, node) : " check"))
         .collect(Collectors.joining("\n"));
   }

@@ -53,7 +53,7 @@ public final class ImportedHaproxyConfiguration {
 
   private ImportedHaproxyConfiguration(EnvironmentPlan plan, ProxyPlan proxy, ImportedProxy file) {
     this.nodes = plan.nodes();
-    this.serverPort = plan.pooler().isPresent() ? ServicePorts.POOLER : ServicePorts.POSTGRESQL;
+    this.serverPort = plan.nodePooler().isPresent() ? ServicePorts.POOLER : ServicePorts.POSTGRESQL;
     this.proxy = proxy;
     this.route = file.route().orElseThrow(ImportedHaproxyConfiguration::notKept);
     this.model = file.model();

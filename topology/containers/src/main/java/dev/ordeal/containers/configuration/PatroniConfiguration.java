@@ -59,6 +59,10 @@ public final class PatroniConfiguration {
         });
     tls.ifPresent(_ -> root.put("ctl", files("cacert", "certfile", "keyfile")));
     root.put("postgresql", postgresql(plan, node, subnet));
+    if (plan.frontPooler().filter(pooler -> !pooler.isNeverPaused()).isPresent()) {
+      String port = ":" + ServicePorts.PROXY_PRIMARY;
+      root.put("pgbouncer", new TreeMap<>(Map.of("hosts", PoolerPlan.MEMBER + port, "route", plan.proxyNames().getFirst() + port)));
+    }
     Map<String, Object> tags = plan.agent().typedTagsOf(node);
     if (!tags.isEmpty()) {
       root.put("tags", tags);

@@ -1,4 +1,5 @@
 package dev.ordeal.containers.configuration;
+import dev.ordeal.names.NodeName;
 
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.ConnectionSecurity;
@@ -6,7 +7,7 @@ import dev.ordeal.environment.plan.PoolerPlan;
 import dev.ordeal.live.security.Secrets;
 import dev.ordeal.yaml.Scalars;
 
-/** The {@code pgbouncer.ini} of a node. */
+/** The {@code pgbouncer.ini} of a node, or of the pooler in front. */
 public final class PoolerConfiguration {
   /** A node runs PgBouncer if it has this file. */
   public static final String FILE = "/etc/ordeal/pgbouncer.ini";
@@ -15,13 +16,14 @@ public final class PoolerConfiguration {
   private static final String SETTINGS =
       """
       [databases]
-      * = host=127.0.0.1 port=%d
+      * = host=%s port=%d
       [pgbouncer]
       listen_addr = 0.0.0.0
       listen_port = %d
       listen_backlog = 4096
       unix_socket_dir =
       pidfile = /run/ordeal/pooler.pid
+      admin_users = ordeal
       auth_type = scram-sha-256
       auth_file = /opt/ordeal/pooler-users
       pool_mode = %s
@@ -45,9 +47,16 @@ public final class PoolerConfiguration {
   private PoolerConfiguration() {}
 
   public static String of(PoolerPlan pooler, ConnectionSecurity security) {
-    return SETTINGS.formatted(
-            ServicePorts.POSTGRESQL,
-            ServicePorts.POOLER,
+    return of(pooler, security, "127.0.0.1", ServicePorts.POSTGRESQL, ServicePorts.POOLER);
+  }
+
+  /** It listens on the same port as the proxy. */
+  public static String inFrontOf(NodeName proxy, PoolerPlan pooler) {
+    return of(pooler, ConnectionSecurity.NONE, proxy.value(), ServicePorts.PROXY_PRIMARY, ServicePorts.PROXY_PRIMARY);
+  }
+
+  private static String of(PoolerPlan pooler, ConnectionSecurity security, String server, int serverPort, int port) {
+    return SETTINGS.formatted(server, serverPort, port,
             Scalars.word(pooler.mode()),
             pooler.size(),
             pooler.loginRetry().toMillis() / 1000.0)

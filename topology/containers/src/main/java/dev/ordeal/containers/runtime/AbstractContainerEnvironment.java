@@ -307,7 +307,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   }
 
   @Override
-  public final Operations operations() {
+  public Operations operations() {
     return clients().operations();
   }
 
@@ -345,6 +345,11 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
     return new UserAccess(plan, containers(), clients()).start(command, member, variables);
   }
 
+  /** Runs a script on a node, in which PostgreSQL's programs connect to its server. */
+  protected final Command.Result runOn(NodeName node, String script, Duration limit) {
+    return new UserAccess(plan, containers(), clients()).run(node, script, limit);
+  }
+
   @Override
   public List<String> secrets() {
     Running<C> current = running;
@@ -357,7 +362,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   }
 
   @Override
-  public final boolean isReusable() {
+  public boolean isReusable() {
     return !hasRunScripts;
   }
 
@@ -378,7 +383,7 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
               plan.nodes(),
               containers().addresses(),
               clients().logins(),
-              new UserAccess(plan, containers(), clients())::run,
+              this::runOn,
               recorder)
           .run(subject, probes().cluster(CALL_LIMIT).leader());
     }

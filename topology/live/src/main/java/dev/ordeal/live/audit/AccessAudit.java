@@ -39,7 +39,7 @@ public record AccessAudit(
       certificates(
           tester, node, ServicePorts.REST, "REST API", ProtocolGreetings.httpGet("/patroni"));
       logins(tester, node, ServicePorts.POSTGRESQL, "server");
-      plan.pooler().ifPresent(_ -> logins(tester, node, ServicePorts.PROXY_PRIMARY, "pooler"));
+      plan.nodePooler().ifPresent(_ -> logins(tester, node, ServicePorts.PROXY_PRIMARY, "pooler"));
     }
     for (NodeName proxy : plan.proxyNames()) {
       certificates(

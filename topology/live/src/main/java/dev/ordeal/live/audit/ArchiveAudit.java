@@ -1,4 +1,5 @@
 package dev.ordeal.live.audit;
+import java.util.stream.Collectors;
 
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.WalChain;
@@ -15,7 +16,7 @@ import java.util.function.Function;
  * @param shell runs a script on the primary
  */
 record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) {
-  private static final String FOLDER = "/var/lib/wal-archive";
+  
   private static final int DAMAGED = 3;
 
   /**
@@ -30,7 +31,7 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
       before=
       for name in $segments; do
         file=00000001${name#????????}
-        if ! error=$(gzip --decompress 2>&1 <"$archive/$name.gz" >"$file" &&
+        if ! error=$(wal-archive get "$name" "$PWD/$file" 2>&1 &&
             LC_ALL=C pg_waldump --quiet $before "$file" 2>&1); then
           case $error in *'No space left'*) echo "$error"; exit 1;; esac
           echo "$name: $error"
@@ -44,7 +45,16 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
   /** Ends the current segment, and returns the files that lead to it. */
   WalChain switchSegment() throws SQLException {
     primary.position();
-    String last = primary.column("SELECT pg_walfile_name(pg_switch_wal() - 1)").getFirst();
+    return chainTo(primary.column("SELECT pg_walfile_name(pg_switch_wal() - 1)").getFirst());
+  }
+
+  /** The files that lead to the last complete segment. */
+  WalChain completeSegments() throws SQLException {
+    return chainTo(
+        primary.column("SELECT pg_walfile_name(pg_current_wal_lsn() - (pg_current_wal_lsn() - '0/0') % (16 << 20) - 1)").getFirst());
+  }
+
+  private WalChain chainTo(String last) throws SQLException {
     String history = "pg_wal/" + WalChain.historyName(WalChain.timelineOf(last));
     return new WalChain(
         primary
@@ -59,9 +69,7 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
   Set<String> archived() throws SQLException {
     return new TreeSet<>(
         primary.column(
-            "SELECT left(name, -3) FROM pg_ls_dir('"
-                + FOLDER
-                + "') AS name WHERE name ~ '\\.gz$'"));
+            "CREATE TEMPORARY TABLE archived (name text)", "COPY archived FROM PROGRAM 'wal-archive list'", "TABLE archived"));
   }
 
   /** The files that the primary is still going to archive. */
@@ -70,12 +78,41 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
         "SELECT left(name, -6) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'");
   }
 
+  /**
+   * Why a recovery from the segment {@code first} on cannot follow {@code chain}; empty if it can.
+   *
+   * @param wasAwaited whether the archiver has had its time; otherwise its backlog is no fault
+   */
+  Optional<String> fault(WalChain chain, String first, boolean wasAwaited) throws SQLException {
+    List<String> queued = queued();
+    List<String> missing =
+        chain.missingIn(archived()).stream()
+            .filter(name -> name.endsWith(".history") ? WalChain.timelineOf(name) > WalChain.timelineOf(first) : WalChain.number(name) >= WalChain.number(first))
+            .toList();
+    if (missing.isEmpty()) {
+      return damage(chain, WalChain.number(first));
+    }
+    return missing.stream()
+        .filter(name -> wasAwaited || !queued.contains(name))
+        .findFirst()
+        .map(name ->
+            "The archive lacks the %s %s%s"
+                .formatted(name.endsWith(".history") ? "history file" : "segment", name, queued.contains(name) ? ", which the primary fails to archive" : ""));
+  }
+
   /** What is wrong with an archive that has all files of {@code chain}. */
   Optional<String> damage(WalChain chain) throws SQLException {
+    return damage(chain, 0);
+  }
+
+  private Optional<String> damage(WalChain chain, long firstSegment) throws SQLException {
     Set<String> archived = archived();
-    String history = "%s/%s.gz".formatted(FOLDER, WalChain.historyName(chain.timeline()));
+    String history = WalChain.historyName(chain.timeline());
     Command.Result copy =
-        shell.apply("test ! -e %1$s || gzip --decompress <%1$s".formatted(history));
+        shell.apply(
+            archived.contains(history)
+                ? "file=$(mktemp); wal-archive get %s $file; cat $file; rm $file".formatted(history)
+                : "true");
     if (copy.status().isEmpty()) {
       throw new SQLException("could not read the archived history file: " + copy.output());
     }
@@ -85,9 +122,9 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
     }
     Command.Result read =
         shell.apply(
-            "archive=%s damaged=%d segments='%s'\n%s"
+            "damaged=%d segments='%s'\n%s"
                 .formatted(
-                    FOLDER, DAMAGED, String.join(" ", chain.segments(archived)), READ_SEGMENTS));
+                    DAMAGED, chain.segments(archived).stream().filter(name -> WalChain.number(name) >= firstSegment).collect(Collectors.joining(" ")), READ_SEGMENTS));
     if (read.status().equals(Optional.of(DAMAGED))) {
       return Optional.of("The archive has the damaged segment " + read.output());
     }

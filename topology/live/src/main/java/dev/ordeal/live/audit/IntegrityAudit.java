@@ -36,7 +36,7 @@ public record IntegrityAudit(
   private static final int MOST_NAMES = 5;
 
   /** Debian keeps it off the search path. */
-  private static final String AMCHECK =
+  static final String AMCHECK =
       """
       for folder in /usr/lib/postgresql/*/bin; do PATH=$PATH:$folder; done
       LC_ALL=C PGOPTIONS='-c statement_timeout=0' pg_amcheck --all --heapallindexed

@@ -1,4 +1,7 @@
 package dev.ordeal.live.existing;
+import dev.ordeal.world.World;
+import dev.ordeal.live.sessions.UrlRoute;
+import dev.ordeal.environment.running.Backups;
 
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.running.Operations;
@@ -38,6 +41,13 @@ public interface DrillActions {
 
   /** What performs operations, given the REST API of the agents. */
   Operations operations(Operations agents);
+
+  /**
+   * @param writes the route of the cluster
+   */
+  default Optional<Backups> backups(World world, UrlRoute writes) {
+    return Optional.empty();
+  }
 
   void faultRequested();
 

@@ -25,4 +25,11 @@ record DrillCommands(
     String unit,
     Duration deadline,
     Duration limit,
-    Optional<List<String>> storeHealth) {}
+    Optional<List<String>> storeHealth, Optional<Restore> restore) {
+  /**
+   * The command that restores a backup into a server of its own.
+   *
+   * @param limit until that server accepts queries
+   */
+  record Restore(Path file, String script, Duration limit) {}
+}

@@ -1,4 +1,8 @@
 package dev.ordeal.live.existing;
+import dev.ordeal.environment.running.Alerts;
+import dev.ordeal.environment.AlertSource;
+import dev.ordeal.live.alerts.PrometheusApi;
+import dev.ordeal.environment.running.Backups;
 
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Link;
@@ -100,8 +104,7 @@ public final class ExistingEnvironment implements Environment {
             location.systemIdentifier(),
             writes.url(),
             location.reads(),
-            location.members(),
-            List.of());
+            location.members(), List.of(), Optional.empty());
     return new ExistingEnvironment(
         plan, world, cluster, writes, record, drill, Optional.of(location));
   }
@@ -373,6 +376,16 @@ public final class ExistingEnvironment implements Environment {
   }
 
   @Override
+  public Backups backups() {
+    return drill.flatMap(each -> each.backups(world, tables.route())).orElseGet(Environment.super::backups);
+  }
+
+  @Override
+  public Alerts watch(AlertSource source) {
+    return PrometheusApi.connect((AlertSource.Existing) source);
+  }
+
+  @Override
   public List<Link> links() {
     return addresses.links();
   }
@@ -395,7 +408,7 @@ public final class ExistingEnvironment implements Environment {
                                 Endpoint.parse(member.postgresql()),
                                 each.health.direct().database())));
     return Stream.of(
-            JournaledDrill.secretVariables().stream(),
+            JournaledDrill.secretVariables().stream(), Stream.ofNullable(System.getenv(PrometheusApi.VARIABLE)),
             tables.route().passwords().stream(),
             reads.passwords().stream(),
             ofNodes)

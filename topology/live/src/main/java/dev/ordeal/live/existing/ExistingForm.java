@@ -1,4 +1,6 @@
 package dev.ordeal.live.existing;
+import java.time.Duration;
+import dev.ordeal.environment.plan.DatabaseUrl;
 
 import static dev.ordeal.live.existing.DrillKeys.DEADLINE;
 import static dev.ordeal.live.existing.DrillKeys.IDENTIFIER;
@@ -71,6 +73,18 @@ public final class ExistingForm implements ClusterForm {
   private static final Field<String> UNIT =
       Field.optional(
           "unit", matching("\\w[\\w@.:-]*", "patroni"), "The systemd service of the agent.");
+  private static final Field<String> RESTORE_RUN =
+      Field.required("run", Scalars.TEXT, "The shell command that restores the latest backup, and starts its server.");
+  private static final Field<DatabaseUrl> RESTORED =
+      Field.required("server", WRITES.shape(), "The URL of that server.");
+  private static final Field<Duration> RESTORE_LIMIT =
+      Field.optional(
+          "limit",
+          Scalars.milliseconds("a restore", Duration.ofSeconds(1), Duration.ofHours(24)),
+          "How long it may take until that server accepts queries. Default: 1h.");
+  private static final Field<Values> RESTORE =
+      Field.optional("restore", Form.of("`restore`", RESTORE_RUN, RESTORED, RESTORE_LIMIT), "How the promise `backup-restores` gets a restored server.");
+
   private static final DrillKeys.Permissions FAULTS =
       new DrillKeys.Permissions(DrillFault.ON_HOSTS, ExistingForm::permission, DrillFault::risk);
 
@@ -88,8 +102,7 @@ public final class ExistingForm implements ClusterForm {
               SSH,
               UNIT,
               DEADLINE,
-              LIMIT,
-              FAULTS.field),
+              LIMIT, FAULTS.field, RESTORE),
           "A cluster that already runs.");
 
   private enum Shipped {
@@ -124,7 +137,7 @@ public final class ExistingForm implements ClusterForm {
         existing.need(WRITES),
         existing.get(READS),
         members,
-        FAULTS.allowed(existing));
+        FAULTS.allowed(existing), existing.get(RESTORE).map(restore -> restore.need(RESTORED)));
   }
 
   static DrillCommands commands(Path file, Values existing) {
@@ -142,12 +155,13 @@ public final class ExistingForm implements ClusterForm {
         existing.get(UNIT, "patroni"),
         existing.get(DEADLINE, DrillKeys.USUAL_DEADLINE),
         existing.get(LIMIT, DrillKeys.USUAL_LIMIT),
-        existing.get(STORE_HEALTH));
+        existing.get(STORE_HEALTH),
+        existing.get(RESTORE).map(restore -> new DrillCommands.Restore(file.toAbsolutePath().normalize(), restore.need(RESTORE_RUN), restore.get(RESTORE_LIMIT, Duration.ofHours(1)))));
   }
 
   @Override
   public boolean isCommand(List<String> keys) {
-    return FAULTS.isCommand(keys) || keys.indexOf(SSH.name()) == 1;
+    return FAULTS.isCommand(keys) || keys.indexOf(SSH.name()) == 1 || (keys.contains(RESTORE.name()) && keys.contains(RESTORE_RUN.name()));
   }
 
   @Override

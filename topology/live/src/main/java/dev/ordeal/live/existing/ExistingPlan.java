@@ -1,4 +1,5 @@
 package dev.ordeal.live.existing;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.drill.DrillTarget;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  *
  * @param cluster its name; empty if it is only observed
  * @param members none if only the route is known
+ * @param restored the server that the user's command restores a backup to
  */
 public record ExistingPlan(
     Optional<String> cluster,
@@ -28,8 +30,7 @@ public record ExistingPlan(
     DatabaseUrl writes,
     Optional<DatabaseUrl> reads,
     SortedMap<String, MemberEndpoints> members,
-    List<DrillFault> allowed)
-    implements Drillable {
+    List<DrillFault> allowed, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DatabaseUrl> restored) implements Drillable {
   /** Stands for whichever server the route leads to, if no member is known. */
   public static final NodeName ANY_SERVER = new NodeName("database");
 
@@ -64,6 +65,11 @@ public record ExistingPlan(
   public Optional<AllowedFaults> allowedFaults() {
     return Optional.of(
         new AllowedFaults(allowed, DrillFault.ON_HOSTS, "existing.faults", routesToMember()));
+  }
+
+  @Override
+  public boolean restoresBackups() {
+    return restored.isPresent();
   }
 
   boolean routesToMember() {

@@ -1,4 +1,5 @@
 package dev.ordeal.live.existing;
+import dev.ordeal.environment.running.Backups;
 
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.EnvironmentPlan;
@@ -65,6 +66,11 @@ final class HostDrill extends JournaledDrill implements DrillActions, TableRecor
   @Override
   public Operations operations(Operations agents) {
     return agents;
+  }
+
+  @Override
+  public Optional<Backups> backups(World world, UrlRoute writes) {
+    return commands.restore().map(command -> new CommandRestore(world, writes, plan.restored().orElseThrow(), command));
   }
 
   @Override

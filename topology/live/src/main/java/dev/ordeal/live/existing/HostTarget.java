@@ -39,6 +39,13 @@ record HostTarget(ExistingPlan cluster, Path file, DrillCommands commands) imple
   }
 
   @Override
+  public List<String> additions() {
+    return cluster.restored().stream()
+        .map(server -> "If a scenario promises `backup-restores`, your command under `existing.restore` is run, which replaces the server at " + server + ".")
+        .toList();
+  }
+
+  @Override
   public void requireChecks(List<DrillFault> faults) {
     if (cluster.systemIdentifier().isEmpty()) {
       throw new UnsupportedProject(

@@ -1,4 +1,6 @@
 package dev.ordeal.live.sessions;
+import java.util.Map;
+import java.util.HashMap;
 
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
@@ -61,6 +63,13 @@ final class HostList {
     this.hosts = List.copyOf(hosts);
     this.target = target;
     this.login = login;
+  }
+
+  /** The same with further properties of the driver. */
+  HostList with(Map<String, String> more) {
+    Map<String, String> all = new HashMap<>(login.properties());
+    all.putAll(more);
+    return new HostList(hosts, target, new Login(login.database(), login.user(), login.password(), all, login.admission()), endsSearch);
   }
 
   /**

@@ -27,13 +27,7 @@ record JdbcChangeStream(Connection connection, String slot) implements ChangeStr
   private static final Pattern APPEND =
       Pattern.compile("writer\\[text]:'([^']*)' number\\[bigint]:(\\d+)");
 
-  static ChangeStream open(HostList hosts, String slot, Duration limit) throws SessionFailure {
-    try {
-      return new JdbcChangeStream(hosts.open(limit), slot);
-    } catch (SQLException e) {
-      throw failure(e);
-    }
-  }
+  
 
   @Override
   public Batch read(Duration limit) throws SessionFailure {
@@ -77,7 +71,7 @@ record JdbcChangeStream(Connection connection, String slot) implements ChangeStr
     }
   }
 
-  private static SessionFailure failure(SQLException e) {
+  static SessionFailure failure(SQLException e) {
     return new SessionFailure(
         ClientErrors.ofStatement(e.getSQLState()),
         ClientErrors.name(e),
@@ -87,6 +81,10 @@ record JdbcChangeStream(Connection connection, String slot) implements ChangeStr
 
   @Override
   public void close() {
+    abort(connection);
+  }
+
+  static void abort(Connection connection) {
     try {
       connection.abort(Runnable::run);
     } catch (SQLException e) {

@@ -73,7 +73,16 @@ public final class JdbcSessions implements Sessions {
     var nodes =
         new ServingNodes(
             addresses::memberAt, plan.nodes(), node -> startTime(addresses, node, login));
-    return new Route(plan, addresses, login, consumer, nodes).sessions(0, addresses::listen);
+    Optional<SlotAccess> slots =
+        consumer.map(own -> new SlotAccess(() -> toSlots(new Route(plan, addresses, own, Optional.empty(), nodes))));
+    return new Route(plan, addresses, login, slots, nodes).sessions(0, addresses::listen);
+  }
+
+  /** A stream passes by a pooler in front, which could never be paused otherwise. */
+  private static HostList toSlots(Route route) {
+    return route.plan.frontPooler().isPresent()
+        ? new HostList(route.plan.route().writes(route.plan.nodes()).stream().map(route.addresses::listen).toList(), Target.ANY, route.login)
+        : route.sessions(0, route.addresses::listen).sessions.hostsOf.apply(new Entry.Primary());
   }
 
   /**
@@ -123,8 +132,7 @@ public final class JdbcSessions implements Sessions {
       EnvironmentPlan plan,
       Addresses addresses,
       Login login,
-      Optional<Login> consumer,
-      ServingNodes nodes) {
+      Optional<SlotAccess> slots, ServingNodes nodes) {
     boolean hasClientAddresses() {
       return plan.readLinks().stream().anyMatch(link -> ClientAddresses.areSentOn(plan, link));
     }
@@ -154,15 +162,16 @@ public final class JdbcSessions implements Sessions {
   private record OfRoute(Route route, JdbcSessions sessions) implements Sessions {
     @Override
     public ChangeStream openChangeStream(String slot, Duration limit) throws SessionFailure {
-      if (route.consumer.isEmpty()) {
-        return Sessions.super.openChangeStream(slot, limit);
+      return route.slots.isEmpty() ? Sessions.super.openChangeStream(slot, limit) : route.slots.get().open(slot, limit);
+    }
+
+    @Override
+    public void createFailoverSlot(String slot, Duration limit) throws SessionFailure {
+      if (route.slots.isEmpty()) {
+        Sessions.super.createFailoverSlot(slot, limit);
+      } else {
+        route.slots.get().createFailoverSlot(slot, limit);
       }
-      var own =
-          new Route(
-              route.plan, route.addresses, route.consumer.get(), Optional.empty(), route.nodes);
-      HostList hosts =
-          own.sessions(0, route.addresses::listen).sessions.hostsOf.apply(new Entry.Primary());
-      return JdbcChangeStream.open(hosts, slot, limit);
     }
 
     @Override

@@ -181,7 +181,7 @@ class FaultScriptTest {
         "patroni",
         Duration.ofSeconds(2),
         limit,
-        Optional.empty());
+        Optional.empty(), Optional.empty());
   }
 
   private static ExistingPlan plan(Optional<String> systemIdentifier) {
@@ -191,6 +191,6 @@ class FaultScriptTest {
         DatabaseUrl.parse("host=db1"),
         Optional.empty(),
         new TreeMap<>(),
-        List.of());
+        List.of(), Optional.empty());
   }
 }

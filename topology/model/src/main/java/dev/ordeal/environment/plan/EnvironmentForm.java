@@ -1,4 +1,6 @@
 package dev.ordeal.environment.plan;
+import dev.ordeal.yaml.LocatedNode;
+import java.util.Map;
 
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.names.NodeName;
@@ -160,11 +162,17 @@ final class EnvironmentForm {
               "use 256MB to 1TB, in whole megabytes"),
           "The size of each node's data volume, which fill-disk fills.");
 
-  static final Field<Boolean> ARCHIVE =
+  private static final String ARCHIVE_COMMAND = "wal-archive put %p %f";
+
+  /** The nodes' {@code archive_command}. */
+  static final Field<Optional<String>> ARCHIVE =
       Field.optional(
           "archive",
-          Scalars.SWITCH,
-          "Whether the nodes archive WAL to a shared volume, and restore from it.");
+          Shapes.either(
+              node -> node instanceof LocatedNode.Scalar word && word.text().toLowerCase(Locale.ROOT).startsWith("pg"),
+              Scalars.oneOf("a kind of archive", new LinkedHashMap<>(Map.of("pgbackrest", Optional.of(ARCHIVE_COMMAND + " pgbackrest")))),
+              Scalars.SWITCH.map(on -> Optional.of(ARCHIVE_COMMAND).filter(_ -> on))),
+          "Whether the nodes archive WAL to a shared volume, and restore from it; `pgbackrest` does so with that program.");
 
   static final Field<String> BASED_ON =
       Field.required(

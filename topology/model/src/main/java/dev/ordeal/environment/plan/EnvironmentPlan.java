@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param diskMegabytes the size of each data volume, so that {@code fill-disk} can fill it
  * @param skewableClocks whether the nodes run under libfaketime, which {@code skew} needs
  * @param kind where the members come from, with the settings that only this kind has
- * @param pooler on each node of an environment that Ordeal builds itself
+ * @param pooler of an environment that Ordeal builds itself
  */
 public record EnvironmentPlan(
     String name,
@@ -55,6 +55,26 @@ public record EnvironmentPlan(
     return parameters.getOrDefault("archive_command", "").startsWith("wal-archive ");
   }
 
+  /** Whether that command passes the WAL to pgBackRest. */
+  public boolean usesPgBackRest() {
+    return hasArchive() && parameters.getOrDefault("archive_command", "").endsWith(" pgbackrest");
+  }
+
+  /** The pooler that each node has. */
+  public Optional<PoolerPlan> nodePooler() {
+    return pooler.filter(each -> !each.isInFront());
+  }
+
+  /** The pooler between the clients that write and the proxy. */
+  public Optional<PoolerPlan> frontPooler() {
+    return pooler.filter(PoolerPlan::isInFront);
+  }
+
+  /** The proxies, and the pooler in front of them. */
+  public List<NodeName> routeMembers() {
+    return Stream.concat(route.members().stream(), frontPooler().stream().map(_ -> PoolerPlan.MEMBER)).toList();
+  }
+
   /** Whether {@code wal_log_hints} is on, as both agents set it by default. */
   public boolean logsHints() {
     return !parameters.getOrDefault("wal_log_hints", "on").matches("(?i)off|false|no|0");
@@ -69,7 +89,7 @@ public record EnvironmentPlan(
    * The nodes, then the members of the store, then those of the route, then the store's gateways.
    */
   public List<NodeName> members() {
-    return Stream.of(nodes, store.members(), route.members(), storeGateways())
+    return Stream.of(nodes, store.members(), routeMembers(), storeGateways())
         .flatMap(List::stream)
         .toList();
   }
@@ -88,7 +108,9 @@ public record EnvironmentPlan(
 
   /** The links on which clients can connect for writes, in order of preference. */
   public List<Link> writeLinks() {
-    return PortPurposes.served(this, route.writes(nodes));
+    return frontPooler().isPresent()
+        ? List.of(new Link(Link.CLIENTS, PoolerPlan.MEMBER.value(), ServicePorts.PROXY_PRIMARY))
+        : PortPurposes.served(this, route.writes(nodes));
   }
 
   /** The links on which clients can connect for reads from replicas, in order of preference. */

@@ -239,7 +239,7 @@ public final class EnvironmentReader {
             running.isPresent() ? StorePlan.usual(StoreKind.DEFAULT, 0) : store,
             running.isPresent()
                 ? new ClientRoute.Direct()
-                : route(base, values, pooler.isPresent()),
+                : route(base, values, pooler.filter(each -> !each.isInFront()).isPresent()),
             values.get(AGENT).map(part -> agent(base.agent(), part)).orElse(base.agent()),
             parameters(base.parameters(), values),
             values.get(DISK).map(size -> (int) (size / MEGABYTE)).orElse(base.diskMegabytes()),
@@ -273,9 +273,9 @@ public final class EnvironmentReader {
   private static SortedMap<String, String> parameters(SortedMap<String, String> base, Values file) {
     SortedMap<String, String> all = new TreeMap<>(base);
     file.get(EnvironmentForm.ARCHIVE)
-        .ifPresent(on -> {
-          all.put("archive_mode", on ? "on" : "off");
-          all.compute("archive_command", (_, _) -> on ? "wal-archive put %p %f" : null);
+        .ifPresent(command -> {
+          all.put("archive_mode", command.isPresent() ? "on" : "off");
+          all.compute("archive_command", (_, _) -> command.orElse(null));
         });
     file.get(POSTGRESQL).flatMap(part -> part.get(PARAMETERS)).ifPresent(all::putAll);
     return all;

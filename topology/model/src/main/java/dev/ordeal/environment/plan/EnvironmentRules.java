@@ -87,7 +87,8 @@ final class EnvironmentRules {
       return;
     }
     checkAddresses(plan, file, problems);
-    new StoreRules(plan, file, problems).check();
+ plan.pooler().ifPresent(pooler -> pooler.check(plan, file, problems));
+ new StoreRules(plan, file, problems).check();
     if (isReadable(file, AGENT, KIND)) {
       checkKind(plan.agent(), file, problems);
       checkTiming(plan.agent(), file, problems);
@@ -258,8 +259,9 @@ final class EnvironmentRules {
     int members = plan.store().members().size();
     int proxies = plan.route().members().size();
     int ofClients = proxies * (nodes + (plan.virtualAddress().isPresent() ? proxies : 1)) + nodes;
-    int directions = plan.store().kind().clientAgent().isPresent() ? 2 : 1;
-    return nodes * (nodes - 1) + directions * nodes * members + members * (members - 1) + ofClients;
+    int ofPooler = plan.frontPooler().isPresent() ? nodes * 2 + 2 : 0;
+ int directions = plan.store().kind().clientAgent().isPresent() ? 2 : 1;
+    return nodes * (nodes - 1) + directions * nodes * members + members * (members - 1) + ofClients + ofPooler;
   }
 
   private static void checkExceptions(EnvironmentPlan plan, Values file, Problems problems) {

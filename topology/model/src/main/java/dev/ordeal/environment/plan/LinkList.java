@@ -30,7 +30,7 @@ public final class LinkList {
       kind.clientAgent().ifPresent(ports -> links.addAll(ofClientAgents(nodes, store, ports)));
     }
     links.addAll(plan.route().links(nodes));
-    if (plan.pooler().isPresent()) {
+    if (plan.nodePooler().isPresent()) {
       for (NodeName proxy : plan.proxyNames()) {
         Link.between(proxy.value(), nodes, List.of(ServicePorts.POSTGRESQL)).forEach(links::remove);
         links.addAll(Link.between(proxy.value(), nodes, List.of(ServicePorts.PROXY_PRIMARY)));
@@ -48,6 +48,13 @@ public final class LinkList {
     links.addAll(plan.route().reads(nodes));
     links.addAll(Link.between(Link.CLIENTS, nodes, List.of(ServicePorts.POSTGRESQL)));
     links.addAll(toListedPorts(plan));
+    if (plan.frontPooler().isPresent()) {
+      List<Integer> writes = List.of(ServicePorts.PROXY_PRIMARY);
+      links.addAll(plan.writeLinks());
+      links.addAll(Link.between(PoolerPlan.MEMBER.value(), plan.proxyNames(), writes));
+      // The agents pause the pooler, and test its route.
+      nodes.forEach(node -> links.addAll(Link.between(node.value(), plan.routeMembers(), writes)));
+    }
     return PortPurposes.served(plan, links);
   }
 

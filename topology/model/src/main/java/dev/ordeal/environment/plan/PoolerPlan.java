@@ -1,4 +1,9 @@
 package dev.ordeal.environment.plan;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.yaml.Values;
+import dev.ordeal.yaml.Position;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
@@ -8,13 +13,23 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * PgBouncer in each node's container, in front of its server.
+ * PgBouncer, in each node's container or as one member between the clients and the proxy.
  *
  * @param size the number of server connections of a pool
  * @param restartsOnRoleChange whether the agent's callback {@code on_role_change} restarts it
  * @param loginRetry {@code server_login_retry}
+ * @param isInFront whether it is the member {@link #MEMBER}
+ * @param isNeverPaused whether switchovers leave a pooler in front running
  */
-public record PoolerPlan(Mode mode, int size, boolean restartsOnRoleChange, Duration loginRetry) {
+public record PoolerPlan(Mode mode, int size, boolean restartsOnRoleChange, Duration loginRetry,
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isInFront, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNeverPaused) {
+  public static final NodeName MEMBER = new NodeName("pooler");
+
+  private static final Field<Boolean> IN_FRONT =
+      Field.optional("in-front", Scalars.SWITCH, "Whether one pooler stands between the clients and the proxy, instead of one on each node.");
+  private static final Field<Boolean> PAUSE =
+      Field.optional("pause", Scalars.SWITCH, "Whether a pooler in front is paused during a switchover.");
+
   private static final Duration USUAL_LOGIN_RETRY = Duration.ofSeconds(15);
 
   private static final Field<Duration> LOGIN_RETRY =
@@ -40,19 +55,34 @@ public record PoolerPlan(Mode mode, int size, boolean restartsOnRoleChange, Dura
       Field.optional(
           "pooler",
           SwitchOrForm.of(
-              Form.of("`pooler`", MODE, SIZE, RESTART, LOGIN_RETRY),
+              Form.of("`pooler`", MODE, SIZE, RESTART, LOGIN_RETRY, IN_FRONT, PAUSE),
               new PoolerPlan(Mode.TRANSACTION, 20, false),
               (base, values) ->
                   new PoolerPlan(
                       values.get(MODE, base.mode),
                       values.get(SIZE, base.size),
                       values.get(RESTART, base.restartsOnRoleChange),
-                      values.get(LOGIN_RETRY, base.loginRetry))),
-          "PgBouncer on each node, through which clients reach its server.");
+                      values.get(LOGIN_RETRY, base.loginRetry), values.get(IN_FRONT, base.isInFront), !values.get(PAUSE, !base.isNeverPaused))),
+          "PgBouncer, on each node or in front of the proxy.");
 
   /** With PgBouncer's default for {@code server_login_retry}. */
   public PoolerPlan(Mode mode, int size, boolean restartsOnRoleChange) {
-    this(mode, size, restartsOnRoleChange, USUAL_LOGIN_RETRY);
+    this(mode, size, restartsOnRoleChange, USUAL_LOGIN_RETRY, false, false);
+  }
+
+  void check(EnvironmentPlan plan, Values file, Problems problems) {
+    Position place = file.positionOf(POOLER);
+    if (!isInFront) {
+      if (isNeverPaused) {
+        problems.add(place, "only a pooler in front is paused", "add `in-front: on`, or remove `pause`");
+      }
+    } else if (plan.proxyNames().size() != 1 || plan.virtualAddress().isPresent() || plan.security().tls().isPresent()) {
+      problems.add(place, "a pooler in front needs exactly one proxy, and neither `security` nor `virtual-address`", "remove `in-front`, or the other keys");
+    } else if (restartsOnRoleChange) {
+      problems.add(place, "a pooler in front belongs to no node", "remove `restart-on-role-change`");
+    } else if (plan.members().stream().filter(MEMBER::equals).count() > 1) {
+      problems.add(place, "the name `pooler` is that of the pooler in front", "rename the other member");
+    }
   }
 
   /** PgBouncer's {@code pool_mode}. */

@@ -36,6 +36,7 @@ public non-sealed interface RunningCluster extends EnvironmentKind {
     return switch (capability) {
       case NO_OUTSIDE_STORE, ROUTED_READS -> true;
       case READ_PORT -> takesReads();
+ case RESTORE -> restoresBackups();
       default -> EnvironmentKind.super.isConfiguredFor(capability, plan);
     };
   }
@@ -43,5 +44,10 @@ public non-sealed interface RunningCluster extends EnvironmentKind {
   @Override
   default String world() {
     return WORLD;
+  }
+
+  /** Whether its file has a command that restores a backup. */
+  default boolean restoresBackups() {
+    return false;
   }
 }

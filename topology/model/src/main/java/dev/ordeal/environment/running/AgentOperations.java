@@ -71,8 +71,8 @@ public abstract class AgentOperations implements Operations {
       case Operation.Reconfigure(var configuration) -> reconfigure(configuration, limit);
       case Operation.Maintenance(boolean on) ->
           reconfigure(Map.of("pause", on ? "true" : "null"), limit);
-      case Operation.RollingRestart _ ->
-          new Answer.OfCommand(false, "the agents have no request for a rolling restart");
+      case Operation.RollingRestart _, Operation.UpdateNode _ ->
+          new Answer.OfCommand(false, "the agents have no request for `" + operation.yamlName() + "`");
       case Operation.ReplaceAgent replacement -> replace(replacement, limit);
     };
   }

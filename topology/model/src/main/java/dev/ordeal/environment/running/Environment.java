@@ -1,4 +1,6 @@
 package dev.ordeal.environment.running;
+import dev.ordeal.environment.AlertSource;
+import dev.ordeal.promises.Capability;
 
 import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.environment.Command;
@@ -127,6 +129,20 @@ public interface Environment extends AutoCloseable {
    */
   default BackgroundJob.Running startBackground(List<BackgroundJob> jobs) {
     throw new EnvironmentFailed("this environment cannot run background work");
+  }
+
+  /** Needs {@link Capability#RESTORE}. */
+  default Backups backups() {
+    throw new EnvironmentFailed("this environment has no backups");
+  }
+
+  /**
+   * Connects to a Prometheus, or starts it and waits until it evaluates its rules. The caller closes it.
+   *
+   * @throws UnsupportedProject if it does not answer, or rejects the rules
+   */
+  default Alerts watch(AlertSource source) {
+    throw new EnvironmentFailed("this environment has no Prometheus");
   }
 
   /** Every link of the environment, in a fixed order. */

@@ -30,6 +30,18 @@ public sealed interface Operation {
     }
   }
 
+  /**
+   * A node is stopped cleanly, and started in a new container with the same data.
+   *
+   * @param image empty for the same one, or for that with the release {@code patroni}
+   */
+  record UpdateNode(NodeName node, Optional<String> image, Optional<String> patroni) implements Operation {
+    @Override
+    public String yamlName() {
+      return "rolling-update";
+    }
+  }
+
   /** A manual change of leader without the old leader's cooperation. */
   record Failover(NodeName candidate) implements Operation {
     @Override

@@ -1,0 +1,21 @@
+package dev.ordeal.agent.cycle;
+import java.util.Optional;
+import java.time.Duration;
+
+/** The connection poolers in front of the cluster, which can hold back their clients' requests. */
+public interface Poolers {
+  /** How long they may stay paused; empty if none is configured. */
+  Optional<Duration> longestPause();
+
+  /**
+   * Returns when their transactions have ended, or after a time limit. They may be paused even
+   * after a failure, which is only logged.
+   */
+  void pause();
+
+  /** Whether a new session on the way from the poolers to the cluster gets a primary. */
+  boolean leadToPrimary();
+
+  /** Harmless for those that are not paused. Returns whether all are known to serve again. */
+  boolean resume();
+}

@@ -1,0 +1,203 @@
+package dev.ordeal.containers;
+import java.util.List;
+import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.environment.running.Alerts;
+import java.util.regex.Pattern;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import dev.ordeal.yaml.TextFile;
+import dev.ordeal.environment.AlertSource;
+import dev.ordeal.environment.plan.ConnectionSecurity;
+import java.util.ArrayList;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.world.World;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import dev.ordeal.environment.UnsupportedProject;
+import java.util.Map;
+import java.util.SequencedMap;
+import dev.ordeal.live.network.Endpoint;
+import tools.jackson.databind.json.JsonMapper;
+import dev.ordeal.environment.Waiting;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.live.alerts.PrometheusApi;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.containers.engine.MemberContainerPlan;
+import dev.ordeal.world.TextFiles;
+import dev.ordeal.live.security.Secrets;
+import dev.ordeal.environment.Wait;
+import tools.jackson.databind.node.ObjectNode;
+import dev.ordeal.live.machine.ExecAnswer;
+import dev.ordeal.containers.engine.MemberContainer;
+import java.net.URI;
+import java.time.Duration;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
+
+/** A Prometheus that scrapes the members past their links, with an exporter for each PostgreSQL server. */
+final class PrometheusContainer implements Alerts {
+  static final String IMAGE = "ordeal/prometheus:local";
+
+  private static final NodeName NAME = new NodeName("ordeal-prometheus");
+  private static final int HOST = 9;
+  private static final int PORT = 9090;
+  private static final int FIRST_EXPORTER = 9187;
+  private static final String FOLDER = "/etc/ordeal/";
+  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+
+  private final EnvironmentPlan plan;
+  private final EnvironmentContainers containers;
+  private final AlertSource.Started source;
+  private final List<String> rules = new ArrayList<>();
+  private final PrometheusApi api;
+
+  private PrometheusContainer(EnvironmentPlan plan, EnvironmentContainers containers, AlertSource.Started source) {
+    this.plan = plan;
+    this.containers = containers;
+    this.source = source;
+    var problems = new Problems();
+    source.files().forEach(file -> TextFile.read(AlertSource.Started.path(file), problems).ifPresent(rules::add));
+    if (!problems.isEmpty()) {
+      throw new UnsupportedProject(problems.inOrder().getFirst().toString());
+    }
+    api = new PrometheusApi(URI.create(ConnectionSecurity.NONE.url(address() + ":" + PORT)), Map.of(), Optional.empty());
+  }
+
+  /**
+   * Returns when every target was scraped and every rule evaluated.
+   *
+   * @param login for the exporters
+   */
+  static Alerts start(World world, EnvironmentPlan plan, EnvironmentContainers containers, AlertSource.Started source, Login login) {
+    var prometheus = new PrometheusContainer(plan, containers, source);
+    StoreImages.buildPrometheus();
+    try (var _ = Waiting.begin(world, "Prometheus to scrape the members")) {
+      prometheus.run(world, login);
+      return prometheus;
+    } catch (RuntimeException e) {
+      prometheus.close();
+      throw e;
+    }
+  }
+
+  private String address() {
+    return containers.addresses().subnet().container(HOST);
+  }
+
+  private void run(World world, Login login) {
+    SequencedMap<String, Map<NodeName, Endpoint>> jobs = jobs();
+    MemberContainerPlan declared =
+        MemberContainerPlan.bare(NAME, IMAGE, address(), Map.of())
+            .withVariables(
+                Map.of(
+                    "SERVERS", plan.nodes().stream().map(node -> containers.addresses().of(node, ServicePorts.POSTGRESQL).toString()).collect(Collectors.joining(" ")),
+                    "FIRST_PORT", "" + FIRST_EXPORTER,
+                    "DATA_SOURCE_USER", login.user(),
+                    "DATA_SOURCE_PASS", login.password(),
+                    "PGSSLMODE", plan.security().tls().isPresent() ? "require" : "disable"))
+            .withFile(FOLDER + "prometheus.yml", configuration(jobs));
+    for (int i = 0; i < rules.size(); i++) {
+      declared = declared.withFile(ruleFile(i), rules.get(i));
+    }
+    MemberContainer container = containers.start(ContainerEngine.connect(), containers.withClientCertificate(declared));
+    for (int i = 0; i < rules.size(); i++) {
+      ExecAnswer checked = container.exec("", START_LIMIT, "promtool", "check", "rules", "--lint=none", ruleFile(i));
+      if (!checked.ok()) {
+        throw new UnsupportedProject(refusal(i, checked.describe()));
+      }
+    }
+    int targets = jobs.values().stream().mapToInt(Map::size).sum();
+    new Wait(world, world.monotonic().plus(START_LIMIT).plus(source.interval().multipliedBy(2)))
+        .slowly()
+        .until(() -> isWorking(targets), "timed out waiting for Prometheus to scrape the members and to evaluate the rules");
+  }
+
+  /** The first error of {@code promtool}, which names the line. */
+  private String refusal(int file, String output) {
+    String error = output.replaceFirst("(?s).*?" + Pattern.quote(ruleFile(file)) + ": ", "").replaceFirst("(?s)" + Pattern.quote(ruleFile(file)) + ".*", "");
+    return "%s: Prometheus rejects these rules: %s; check them with `promtool check rules`"
+        .formatted(AlertSource.Started.path(source.files().get(file)), error.strip().replaceAll("\\s+", " "));
+  }
+
+  private boolean isWorking(int targets) {
+    try {
+      return api.isWorking(targets);
+    } catch (IOException starting) {
+      return false;
+    }
+  }
+
+  private static String ruleFile(int index) {
+    return FOLDER + "rules-" + (index + 1) + ".yml";
+  }
+
+  private SequencedMap<String, Map<NodeName, Endpoint>> jobs() {
+    SequencedMap<String, Map<NodeName, Endpoint>> jobs = new LinkedHashMap<>();
+    BiConsumer<String, Stream<Map.Entry<NodeName, Endpoint>>> add =
+        (job, targets) -> targets.forEach(each -> jobs.computeIfAbsent(job, _ -> new LinkedHashMap<>()).put(each.getKey(), each.getValue()));
+    add.accept("patroni", at(plan.nodes(), ServicePorts.REST));
+    add.accept("postgres", plan.nodes().stream().map(node -> Map.entry(node, new Endpoint("127.0.0.1", FIRST_EXPORTER + plan.nodes().indexOf(node)))));
+    if (plan.store().kind() == StoreKind.DEFAULT) {
+      add.accept(StoreKind.DEFAULT.product(), at(plan.store().members(), StoreKind.DEFAULT.clientPort()));
+    }
+    add.accept(
+        "haproxy",
+        at(plan.route().proxies().stream().filter(proxy -> proxy.imported().isEmpty()).map(ProxyPlan::name).toList(), ServicePorts.PROXY_STATISTICS));
+    return jobs;
+  }
+
+  private Stream<Map.Entry<NodeName, Endpoint>> at(List<NodeName> members, int port) {
+    return members.stream().map(member -> Map.entry(member, containers.addresses().of(member, port)));
+  }
+
+  /** As JSON, which is YAML too. */
+  private String configuration(SequencedMap<String, Map<NodeName, Endpoint>> jobs) {
+    ObjectNode root = JsonMapper.shared().createObjectNode();
+    String interval = source.interval().toMillis() + "ms";
+    root.putObject("global").put("scrape_interval", interval).put("evaluation_interval", interval);
+    root.putArray("rule_files").add(FOLDER + "rules-*.yml");
+    jobs.forEach((name, targets) -> {
+      ObjectNode job = root.withArrayProperty("scrape_configs").addObject().put("job_name", name);
+      if (plan.security().tls().isPresent() && !name.equals("postgres")) {
+        job.put("scheme", "https").putObject("tls_config")
+            .put("cert_file", Secrets.MEMBER_FILE).put("key_file", Secrets.MEMBER_FILE).put("insecure_skip_verify", true);
+      }
+      targets.forEach((member, endpoint) -> {
+        ObjectNode target = job.withArrayProperty("static_configs").addObject();
+        target.putArray("targets").add(endpoint.toString());
+        ObjectNode labels = target.putObject("labels").put("instance", member.value());
+        source.labels().forEach(labels::put);
+      });
+    });
+    return root.toString();
+  }
+
+  @Override
+  public SequencedMap<Alert, Event.AlertChanged.State> active() throws IOException {
+    return api.active();
+  }
+
+  @Override
+  public List<AlertingRule> rules() throws IOException {
+    return api.rules();
+  }
+
+  /** Its log is among those of the members. */
+  @Override
+  public void collectLogs(Path folder) {
+    for (int i = 0; i < rules.size(); i++) {
+      TextFiles.save(folder.resolve("prometheus-rules-" + (i + 1) + ".yml"), rules.get(i));
+    }
+  }
+
+  @Override
+  public void close() {
+    containers.remove(NAME);
+  }
+}

@@ -1,0 +1,120 @@
+package dev.ordeal.live.alerts;
+import java.util.List;
+import java.util.Set;
+import java.io.IOException;
+import java.util.TreeMap;
+import java.io.InputStream;
+import java.net.UnknownHostException;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import dev.ordeal.environment.AlertSource;
+import dev.ordeal.environment.running.Alerts;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.core.JacksonException;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import dev.ordeal.environment.UnsupportedProject;
+import java.util.SortedMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.net.URI;
+import java.net.HttpURLConnection;
+import tools.jackson.databind.json.JsonMapper;
+import dev.ordeal.evidence.Event;
+import java.net.Proxy;
+
+/**
+ * The HTTP API of a Prometheus.
+ *
+ * @param matching the labels that an alert must have to count
+ * @param authorization the value of that header
+ */
+public record PrometheusApi(URI url, Map<String, String> matching, Optional<String> authorization) implements Alerts {
+  /** Has the header {@code Authorization} for a user's Prometheus. */
+  public static final String VARIABLE = "ORDEAL_PROMETHEUS_AUTHORIZATION";
+
+  private static final int LIMIT_MILLIS = 2500;
+
+  /**
+   * Connects to a user's Prometheus.
+   *
+   * @throws UnsupportedProject if it does not answer
+   */
+  public static Alerts connect(AlertSource.Existing source) {
+    var api = new PrometheusApi(source.url(), source.matching(), Optional.ofNullable(System.getenv(VARIABLE)));
+    try {
+      api.active();
+      return api;
+    } catch (IOException e) {
+      throw new UnsupportedProject(
+          "could not read the alerts at %s: %s; check `alerts.prometheus`, and %s".formatted(source.url(), e.getMessage(), VARIABLE));
+    }
+  }
+
+  @Override
+  public SequencedMap<Alert, Event.AlertChanged.State> active() throws IOException {
+    SequencedMap<Alert, Event.AlertChanged.State> active = new LinkedHashMap<>();
+    for (JsonNode alert : get("alerts").path("alerts")) {
+      SortedMap<String, String> labels = new TreeMap<>();
+      alert.path("labels").forEachEntry((name, value) -> labels.put(name, value.asString()));
+      String state = alert.path("state").asString("");
+      if (labels.entrySet().containsAll(matching.entrySet()) && List.of("pending", "firing").contains(state)) {
+        String name = labels.getOrDefault("alertname", "");
+        labels.remove("alertname");
+        active.put(
+            new Alert(name, labels.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).collect(Collectors.joining(", "))),
+            state.equals("firing") ? Event.AlertChanged.State.FIRING : Event.AlertChanged.State.PENDING);
+      }
+    }
+    return active;
+  }
+
+  @Override
+  public List<AlertingRule> rules() throws IOException {
+    Set<String> known = get("label/__name__/values").valueStream().map(JsonNode::asString).collect(Collectors.toSet());
+    return allRules()
+        .filter(rule -> rule.path("type").asString("").equals("alerting"))
+        .map(rule ->
+            new AlertingRule(
+                rule.path("name").asString(""),
+                rule.path("duration").asDouble(0),
+                rule.path("lastError").asStringOpt().filter(error -> !error.isEmpty()),
+                MetricNames.in(rule.path("query").asString("")).stream().filter(name -> !known.contains(name)).toList()))
+        .toList();
+  }
+
+  private Stream<JsonNode> allRules() throws IOException {
+    return get("rules").path("groups").valueStream().flatMap(group -> group.path("rules").valueStream());
+  }
+
+  /** Whether that many targets have been scraped, and every rule was evaluated. */
+  public boolean isWorking(int targets) throws IOException {
+    return get("targets").path("activeTargets").valueStream().filter(PrometheusApi::hasHealth).count() >= targets
+        && allRules().allMatch(PrometheusApi::hasHealth);
+  }
+
+  private static boolean hasHealth(JsonNode ruleOrTarget) {
+    return !ruleOrTarget.path("health").asString("unknown").equals("unknown");
+  }
+
+  private JsonNode get(String path) throws IOException {
+    var connection = (HttpURLConnection) URI.create(url + "/api/v1/" + path).toURL().openConnection(Proxy.NO_PROXY);
+    connection.setInstanceFollowRedirects(false);
+    connection.setConnectTimeout(LIMIT_MILLIS);
+    connection.setReadTimeout(LIMIT_MILLIS);
+    authorization.ifPresent(value -> connection.setRequestProperty("Authorization", value));
+    try {
+      if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+        connection.disconnect();
+        throw new IOException("HTTP status " + connection.getResponseCode());
+      }
+      try (InputStream body = connection.getInputStream()) {
+        return JsonMapper.shared().readTree(body).required("data");
+      }
+    } catch (UnknownHostException e) {
+      throw new IOException("unknown host", e);
+    } catch (JacksonException e) {
+      throw new IOException("the answer is not that of Prometheus", e);
+    }
+  }
+}
