@@ -1,17 +1,19 @@
 package dev.ordeal.analysis;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Map;
+
 import dev.ordeal.evidence.Event;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A time in which an alert was seen to be pending or firing.
  *
  * @param toNs empty if it still was at the last reading
  */
-public record AlertSpan(String name, String labels, boolean isFiring, long fromNs, Optional<Long> toNs) {
+public record AlertSpan(
+    String name, String labels, boolean isFiring, long fromNs, Optional<Long> toNs) {
   /** In the order of their beginning. */
   public static List<AlertSpan> of(Run run) {
     List<AlertSpan> spans = new ArrayList<>();
@@ -21,12 +23,20 @@ public record AlertSpan(String name, String labels, boolean isFiring, long fromN
       Integer index = open.remove(alert);
       if (index != null) {
         AlertSpan last = spans.get(index);
-        spans.set(index, new AlertSpan(last.name, last.labels, last.isFiring, last.fromNs, Optional.of(change.atNs())));
+        spans.set(
+            index,
+            new AlertSpan(
+                last.name, last.labels, last.isFiring, last.fromNs, Optional.of(change.atNs())));
       }
       if (change.state() != Event.AlertChanged.State.INACTIVE) {
         open.put(alert, spans.size());
         spans.add(
-            new AlertSpan(change.name(), change.labels(), change.state() == Event.AlertChanged.State.FIRING, change.atNs(), Optional.empty()));
+            new AlertSpan(
+                change.name(),
+                change.labels(),
+                change.state() == Event.AlertChanged.State.FIRING,
+                change.atNs(),
+                Optional.empty()));
       }
     }
     return spans;

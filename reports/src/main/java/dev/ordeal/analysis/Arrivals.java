@@ -1,10 +1,11 @@
 package dev.ordeal.analysis;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Map;
+
 import dev.ordeal.evidence.Event;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * What the consumer of a logical slot has received in this trial.
@@ -13,7 +14,8 @@ import java.util.List;
  * @param duplicates the arrivals of changes that had arrived before
  * @param instants when new changes arrived, ascending
  */
-public record Arrivals(Map<String, Map<Long, Integer>> places, long duplicates, List<Long> instants) {
+public record Arrivals(
+    Map<String, Map<Long, Integer>> places, long duplicates, List<Long> instants) {
   public static Arrivals of(Run run) {
     Map<String, Map<Long, Integer>> places = new HashMap<>();
     List<Long> instants = new ArrayList<>();
@@ -27,7 +29,10 @@ public record Arrivals(Map<String, Map<Long, Integer>> places, long duplicates, 
       }
       int before = place;
       for (int i = 0; i < batch.writers().size(); i++) {
-        if (places.computeIfAbsent(batch.writers().get(i), _ -> new HashMap<>()).putIfAbsent(batch.numbers().get(i), place) == null) {
+        if (places
+                .computeIfAbsent(batch.writers().get(i), _ -> new HashMap<>())
+                .putIfAbsent(batch.numbers().get(i), place)
+            == null) {
           place++;
         } else {
           duplicates++;

@@ -132,7 +132,10 @@ public record Run(
     return evidence
         .of(Event.StepStarted.class)
         .filter(step -> step.atNs() >= settlingNs)
-        .anyMatch(step -> evidence.of(Event.StepEnded.class).anyMatch(end -> end.index() == step.index() && end.done()));
+        .anyMatch(step ->
+            evidence
+                .of(Event.StepEnded.class)
+                .anyMatch(end -> end.index() == step.index() && end.done()));
   }
 
   /** When the first fault was requested. */

@@ -1,11 +1,12 @@
 package dev.ordeal.analysis;
-import java.util.Comparator;
-import java.util.ArrayList;
+
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Views;
-import java.util.Optional;
-import dev.ordeal.evidence.Event;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The time for which a write had to wait, from its place on the schedule to its acknowledgement.
@@ -18,7 +19,9 @@ public record WritePause(long fromNs, long toNs, boolean ended) {
     return toNs - fromNs;
   }
 
-  /** Those of all writes from the first step to the end of settling, in the order of the schedule. */
+  /**
+   * Those of all writes from the first step to the end of settling, in the order of the schedule.
+   */
   public static List<WritePause> of(Run run) {
     long settledNs = run.settledNs();
     List<Event.ClientOperation> acknowledged = run.acknowledgedWrites();
@@ -54,9 +57,13 @@ public record WritePause(long fromNs, long toNs, boolean ended) {
     for (int i = 0; i < faults.size(); i++) {
       long fromNs = faults.get(i).askedNs();
       long toNs = i + 1 < faults.size() ? faults.get(i + 1).askedNs() : run.settledNs();
-      Optional<WritePause> longest = longest(Views.between(pauses, WritePause::fromNs, fromNs, toNs - 1));
+      Optional<WritePause> longest =
+          longest(Views.between(pauses, WritePause::fromNs, fromNs, toNs - 1));
       longest.ifPresent(all::add);
-      if (!run.leaders().lastUpTo(fromNs).map(Span::node).equals(run.leaders().lastUpTo(toNs).map(Span::node))) {
+      if (!run.leaders()
+          .lastUpTo(fromNs)
+          .map(Span::node)
+          .equals(run.leaders().lastUpTo(toNs).map(Span::node))) {
         longest.ifPresent(ofChanges::add);
       }
     }

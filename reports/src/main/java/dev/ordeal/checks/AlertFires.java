@@ -1,15 +1,16 @@
 package dev.ordeal.checks;
+
+import dev.ordeal.analysis.AlertSpan;
+import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.world.DurationText;
+import dev.ordeal.yaml.Suggestion;
 import java.time.Duration;
 import java.util.ArrayList;
-import dev.ordeal.analysis.AlertSpan;
 import java.util.List;
-import dev.ordeal.yaml.Suggestion;
-import dev.ordeal.analysis.Run;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import dev.ordeal.analysis.FaultSpan;
-import dev.ordeal.evidence.Event;
 
 /**
  * Holds if each of {@code alerts}, or else any alert, begins to fire at most {@code within} after
@@ -25,41 +26,57 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
 
   @Override
   public String bound() {
-    return (alerts.isEmpty() ? "" : String.join(" and ", alerts) + " ") + "within " + DurationText.of(within);
+    return (alerts.isEmpty() ? "" : String.join(" and ", alerts) + " ")
+        + "within "
+        + DurationText.of(within);
   }
 
   @Override
   public Verdict judge(Run run) {
     var findings = new Findings(this, run);
     findings.needFault();
-    Optional<FaultSpan> fault = run.faults().stream().filter(each -> each.appliedNs().isPresent()).findFirst();
+    Optional<FaultSpan> fault =
+        run.faults().stream().filter(each -> each.appliedNs().isPresent()).findFirst();
     if (fault.isEmpty()) {
       return findings.verdict("");
     }
     long faultNs = fault.get().askedNs();
     List<AlertSpan> fired = new ArrayList<>();
-    List<Optional<String>> wanted = alerts.isEmpty() ? List.of(Optional.empty()) : alerts.stream().map(Optional::of).toList();
+    List<Optional<String>> wanted =
+        alerts.isEmpty() ? List.of(Optional.empty()) : alerts.stream().map(Optional::of).toList();
     for (Optional<String> name : wanted) {
       judge(run, name, faultNs, findings).ifPresent(fired::add);
     }
     if (fired.size() == wanted.size()) {
-      findings.seconds("time to alert", fired.stream().mapToLong(AlertSpan::fromNs).max().orElseThrow() - faultNs);
+      findings.seconds(
+          "time to alert",
+          fired.stream().mapToLong(AlertSpan::fromNs).max().orElseThrow() - faultNs);
     }
-    return findings.verdict(fired.stream().map(each -> sentence(each, faultNs)).collect(Collectors.joining(". ")));
+    return findings.verdict(
+        fired.stream().map(each -> sentence(each, faultNs)).collect(Collectors.joining(". ")));
   }
 
   private static String sentence(AlertSpan alert, long faultNs) {
-    return "%s fired %s after the fault".formatted(alert.words(), DurationText.of(alert.fromNs() - faultNs));
+    return "%s fired %s after the fault"
+        .formatted(alert.words(), DurationText.of(alert.fromNs() - faultNs));
   }
 
-  private Optional<AlertSpan> judge(Run run, Optional<String> name, long faultNs, Findings findings) {
-    List<AlertSpan> spans = AlertSpan.of(run).stream().filter(each -> name.map(each.name()::equals).orElse(true)).toList();
+  private Optional<AlertSpan> judge(
+      Run run, Optional<String> name, long faultNs, Findings findings) {
+    List<AlertSpan> spans =
+        AlertSpan.of(run).stream()
+            .filter(each -> name.map(each.name()::equals).orElse(true))
+            .toList();
     // An alert that was pending already would have fired without the fault.
     List<AlertSpan> earlier = spans.stream().filter(each -> each.includes(faultNs)).toList();
     List<AlertSpan> caused =
         spans.stream()
             .filter(each -> each.fromNs() > faultNs)
-            .filter(each -> earlier.stream().noneMatch(old -> old.words().equals(each.words()) && old.toNs().equals(Optional.of(each.fromNs()))))
+            .filter(each ->
+                earlier.stream()
+                    .noneMatch(old ->
+                        old.words().equals(each.words())
+                            && old.toNs().equals(Optional.of(each.fromNs()))))
             .toList();
     Optional<AlertSpan> first = caused.stream().filter(AlertSpan::isFiring).findFirst();
     long dueNs = faultNs + within.toNanos();
@@ -69,8 +86,13 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
       findings.gap(earlier.getFirst().words() + " was active before the fault");
     } else if (findings.needAlerts(faultNs, dueNs)) {
       String missed =
-          first.map(late -> sentence(late, faultNs))
-              .orElse(name.map("%s did not fire"::formatted).orElse("No alert fired") + " within " + DurationText.of(within) + " of the fault");
+          first
+              .map(late -> sentence(late, faultNs))
+              .orElse(
+                  name.map("%s did not fire"::formatted).orElse("No alert fired")
+                      + " within "
+                      + DurationText.of(within)
+                      + " of the fault");
       findings.violation(missed + cause(run, name, caused), List.of(), faultNs, dueNs);
     }
     return first;
@@ -78,11 +100,14 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
 
   private static String cause(Run run, Optional<String> name, List<AlertSpan> caused) {
     List<Event.AlertRuleRead> all = run.evidence().list(Event.AlertRuleRead.class);
-    List<Event.AlertRuleRead> rules = all.stream().filter(rule -> name.map(rule.name()::equals).orElse(true)).toList();
+    List<Event.AlertRuleRead> rules =
+        all.stream().filter(rule -> name.map(rule.name()::equals).orElse(true)).toList();
     if (rules.isEmpty()) {
       return all.isEmpty() || name.isEmpty()
           ? ""
-          : ": there is no such rule; " + Suggestion.hint(name.get(), all.stream().map(Event.AlertRuleRead::name).distinct().toList());
+          : ": there is no such rule; "
+              + Suggestion.hint(
+                  name.get(), all.stream().map(Event.AlertRuleRead::name).distinct().toList());
     }
     Optional<String> waited =
         caused.stream()
@@ -92,15 +117,25 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
                     .filter(rule -> rule.name().equals(pending.name()))
                     .map(rule ->
                         ": %s became pending at %s, but its rule has a `for` of %s"
-                            .formatted(pending.words(), DurationText.seconds(pending.fromNs()), DurationText.of(Math.round(rule.forSeconds() * 1e9)))))
+                            .formatted(
+                                pending.words(),
+                                DurationText.seconds(pending.fromNs()),
+                                DurationText.of(Math.round(rule.forSeconds() * 1e9)))))
             .findFirst();
     if (waited.isPresent()) {
       return waited.get();
     }
     return rules.stream()
         .flatMap(rule ->
-            rule.error().map(error -> ": the rule %s fails with %s".formatted(rule.name(), error))
-                .or(() -> rule.absentMetrics().stream().findFirst().map(metric -> ": the rule %s uses the metric %s, which has no series".formatted(rule.name(), metric)))
+            rule
+                .error()
+                .map(error -> ": the rule %s fails with %s".formatted(rule.name(), error))
+                .or(() ->
+                    rule.absentMetrics().stream()
+                        .findFirst()
+                        .map(metric ->
+                            ": the rule %s uses the metric %s, which has no series"
+                                .formatted(rule.name(), metric)))
                 .stream())
         .findFirst()
         .orElse(caused.isEmpty() ? ": no expression matched" : "");

@@ -1,10 +1,11 @@
 package dev.ordeal.checks;
-import dev.ordeal.world.DurationText;
-import java.util.Comparator;
+
 import dev.ordeal.analysis.AlertSpan;
-import java.util.List;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.world.DurationText;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,9 +36,12 @@ public record AlertsResolve(Duration within) implements Check {
     long healedNs = run.lastHealNs().get();
     long dueNs = healedNs + within.toNanos();
     long faultNs = run.firstFaultNs().orElseThrow();
-    List<AlertSpan> caused = AlertSpan.of(run).stream().filter(each -> each.fromNs() > faultNs).toList();
+    List<AlertSpan> caused =
+        AlertSpan.of(run).stream().filter(each -> each.fromNs() > faultNs).toList();
     Optional<AlertSpan> last =
-        caused.stream().filter(AlertSpan::isFiring).max(Comparator.comparingLong(each -> each.toNs().orElse(Long.MAX_VALUE)));
+        caused.stream()
+            .filter(AlertSpan::isFiring)
+            .max(Comparator.comparingLong(each -> each.toNs().orElse(Long.MAX_VALUE)));
     if (last.isEmpty()) {
       findings.gap("No alert fired, so none had to resolve");
       return findings.verdict("");
@@ -52,8 +56,11 @@ public record AlertsResolve(Duration within) implements Check {
             .map(atNs ->
                 atNs <= healedNs
                     ? "All alerts had resolved when the last fault was healed"
-                    : "The last alert, %s, resolved %s after the last fault was healed".formatted(last.get().words(), DurationText.of(atNs - healedNs)))
-            .orElse("%s still fired %s after the last fault was healed".formatted(last.get().words(), DurationText.of(within)));
+                    : "The last alert, %s, resolved %s after the last fault was healed"
+                        .formatted(last.get().words(), DurationText.of(atNs - healedNs)))
+            .orElse(
+                "%s still fired %s after the last fault was healed"
+                    .formatted(last.get().words(), DurationText.of(within)));
     if (resolvedNs.filter(atNs -> atNs <= dueNs).isPresent()) {
       findings.needAlerts(healedNs, Math.max(healedNs, run.settledNs()));
     } else if (findings.needAlerts(healedNs, dueNs)) {

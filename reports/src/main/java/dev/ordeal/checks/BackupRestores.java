@@ -1,24 +1,25 @@
 package dev.ordeal.checks;
+
 import dev.ordeal.analysis.FinalLeaderRows;
-import dev.ordeal.evidence.ClientOutcome;
-import java.util.ArrayList;
-import dev.ordeal.evidence.Range;
-import java.util.List;
-import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.analysis.Run;
-import java.time.Duration;
-import dev.ordeal.evidence.Views;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import dev.ordeal.world.DurationText;
+import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
-import java.util.function.Predicate;
+import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.evidence.Range;
+import dev.ordeal.evidence.Views;
+import dev.ordeal.world.DurationText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Holds if a backup is restored to each of {@code points} after the run, and the restored server
- * is not corrupt and has the right rows. These are the acknowledged appends that the final leader
- * has; for a restore point, those acknowledged before it and none that was sent after it.
+ * Holds if a backup is restored to each of {@code points} after the run, and the restored server is
+ * not corrupt and has the right rows. These are the acknowledged appends that the final leader has;
+ * for a restore point, those acknowledged before it and none that was sent after it.
  *
  * <p>The recovery point is the age of the oldest missing write: how long before the restore point,
  * or before the last write of the run, it was acknowledged.
@@ -32,7 +33,11 @@ import java.util.function.Consumer;
  *     otherwise the primary first archives its current segment, and no write may be missing.
  * @param query run on each restored server
  */
-public record BackupRestores(List<String> points, Optional<Duration> within, Optional<Duration> losing, Optional<Query> query)
+public record BackupRestores(
+    List<String> points,
+    Optional<Duration> within,
+    Optional<Duration> losing,
+    Optional<Query> query)
     implements Check {
   /** The end of the archive. */
   public static final String LATEST = "latest";
@@ -42,7 +47,8 @@ public record BackupRestores(List<String> points, Optional<Duration> within, Opt
 
   @Override
   public String bound() {
-    return "to " + String.join(" and ", points)
+    return "to "
+        + String.join(" and ", points)
         + within.map(most -> ", within " + DurationText.of(most)).orElse("")
         + losing.map(most -> ", losing at most " + DurationText.of(most)).orElse("");
   }
@@ -58,12 +64,18 @@ public record BackupRestores(List<String> points, Optional<Duration> within, Opt
           .findFirst()
           .ifPresentOrElse(
               restore -> judge(run, restore, findings).ifPresent(all::add),
-              () -> findings.gap("No restore to `%s` was made; that needs this promise in the scenario, and a cluster that has settled".formatted(point)));
+              () ->
+                  findings.gap(
+                      "No restore to `%s` was made; that needs this promise in the scenario, and a cluster that has settled"
+                          .formatted(point)));
     }
     if (!all.isEmpty()) {
-      findings.harmSeconds("restore time", all.stream().mapToLong(Measured::timeNs).max().orElseThrow());
-      findings.harmSeconds("recovery point", all.stream().mapToLong(Measured::ageNs).max().orElseThrow());
-      findings.harm("writes missing", all.stream().mapToLong(Measured::missing).max().orElseThrow(), "1");
+      findings.harmSeconds(
+          "restore time", all.stream().mapToLong(Measured::timeNs).max().orElseThrow());
+      findings.harmSeconds(
+          "recovery point", all.stream().mapToLong(Measured::ageNs).max().orElseThrow());
+      findings.harm(
+          "writes missing", all.stream().mapToLong(Measured::missing).max().orElseThrow(), "1");
     }
     return findings.verdict(all.stream().map(Measured::sentence).collect(Collectors.joining(". ")));
   }
@@ -71,64 +83,101 @@ public record BackupRestores(List<String> points, Optional<Duration> within, Opt
   private record Measured(long timeNs, long ageNs, long missing, String sentence) {}
 
   private Optional<Measured> judge(Run run, Event.RestoreEnded restore, Findings findings) {
-    String subject = "The restore to " + restore.point().map("`%s`"::formatted).orElse("the end of the archive");
+    String subject =
+        "The restore to " + restore.point().map("`%s`"::formatted).orElse("the end of the archive");
     String cause = restore.archiveFault().map(". "::concat).orElse("");
     Consumer<String> broken =
-        words -> findings.violation(subject + " " + words, List.of(), restore.startedNs(), restore.atNs());
+        words ->
+            findings.violation(
+                subject + " " + words, List.of(), restore.startedNs(), restore.atNs());
     Optional<FinalLeaderRows> held = FinalLeaderRows.of(run);
     if (restore.failure().isPresent()) {
       broken.accept("failed: " + restore.failure().get() + cause);
       return Optional.empty();
     }
     if (restore.unknown().isPresent() || held.isEmpty()) {
-      findings.gap(subject + " cannot be judged: " + restore.unknown().orElse("no node held the leader key at the end"));
+      findings.gap(
+          subject
+              + " cannot be judged: "
+              + restore.unknown().orElse("no node held the leader key at the end"));
       return Optional.empty();
     }
     Optional<Event.RestorePointSet> point =
-        run.evidence().of(Event.RestorePointSet.class)
+        run.evidence()
+            .of(Event.RestorePointSet.class)
             .filter(each -> restore.point().equals(Optional.of(each.name())))
             .reduce((_, last) -> last);
-    List<Event.ClientOperation> appends = Views.filter(run.operations(), o -> o.kind() == OperationKind.APPEND && o.value().isPresent());
+    List<Event.ClientOperation> appends =
+        Views.filter(
+            run.operations(), o -> o.kind() == OperationKind.APPEND && o.value().isPresent());
     Predicate<Event.ClientOperation> isRestored =
-        o -> Range.anyContains(restore.rows().getOrDefault(o.key(), List.of()), o.value().orElseThrow());
+        o ->
+            Range.anyContains(
+                restore.rows().getOrDefault(o.key(), List.of()), o.value().orElseThrow());
     long beforeNs = point.map(Event.RestorePointSet::startedNs).orElse(Long.MAX_VALUE);
-    List<Event.ClientOperation> acknowledged = Views.filter(appends, o -> o.outcome() == ClientOutcome.OK && o.atNs() < beforeNs);
+    List<Event.ClientOperation> acknowledged =
+        Views.filter(appends, o -> o.outcome() == ClientOutcome.OK && o.atNs() < beforeNs);
     if (!acknowledged.stream().allMatch(held.get()::knows)) {
       findings.gap("Not all rows on " + held.get().leader() + " were read at the end of the run");
     }
-    List<Event.ClientOperation> wanted = Views.sort(Views.filter(acknowledged, held.get()::has), Event::atNs);
+    List<Event.ClientOperation> wanted =
+        Views.sort(Views.filter(acknowledged, held.get()::has), Event::atNs);
     findings.needAtLeast(1, wanted.size(), "writes had to be restored");
     List<Event.ClientOperation> missing = Views.filter(wanted, isRestored.negate());
-    long ageNs = missing.isEmpty() ? 0 : point.map(Event.RestorePointSet::startedNs).orElse(wanted.getLast().atNs()) - missing.getFirst().atNs();
+    long ageNs =
+        missing.isEmpty()
+            ? 0
+            : point.map(Event.RestorePointSet::startedNs).orElse(wanted.getLast().atNs())
+                - missing.getFirst().atNs();
     String content =
         missing.isEmpty()
             ? "has all %d acknowledged writes".formatted(wanted.size())
             : "lacks %d of %d acknowledged writes, from the one at %s on"
-                .formatted(missing.size(), wanted.size(), DurationText.seconds(missing.getFirst().atNs()));
+                .formatted(
+                    missing.size(), wanted.size(), DurationText.seconds(missing.getFirst().atNs()));
     // A restore point is reached exactly or not at all, and a gap in the archive never closes.
-    boolean isAllowed = point.isEmpty() && cause.isEmpty() && losing.filter(most -> ageNs <= most.toNanos()).isPresent();
+    boolean isAllowed =
+        point.isEmpty()
+            && cause.isEmpty()
+            && losing.filter(most -> ageNs <= most.toNanos()).isPresent();
     if (!missing.isEmpty() && !isAllowed) {
       broken.accept(content + cause);
     }
     long surplus =
         appends.stream()
             .filter(isRestored)
-            .filter(o -> point.map(set -> o.sentNs() > set.atNs()).orElseGet(() -> held.get().knows(o) && !held.get().has(o)))
+            .filter(o ->
+                point
+                    .map(set -> o.sentNs() > set.atNs())
+                    .orElseGet(() -> held.get().knows(o) && !held.get().has(o)))
             .count();
     if (surplus > 0) {
       broken.accept(
-          "has %d writes that %s".formatted(surplus, point.isPresent() ? "were sent after that point" : held.get().leader() + " does not have" + cause));
+          "has %d writes that %s"
+              .formatted(
+                  surplus,
+                  point.isPresent()
+                      ? "were sent after that point"
+                      : held.get().leader() + " does not have" + cause));
     }
     long timeNs = restore.atNs() - restore.startedNs();
-    within.filter(most -> timeNs > most.toNanos()).ifPresent(_ -> broken.accept("took " + DurationText.of(timeNs)));
+    within
+        .filter(most -> timeNs > most.toNanos())
+        .ifPresent(_ -> broken.accept("took " + DurationText.of(timeNs)));
     query.ifPresent(asked -> {
       if (restore.answer().isEmpty()) {
         findings.gap("The query was not run after the restore");
       } else if (!restore.answer().get().equals(asked.result)) {
-        broken.accept("answers the query with `%s` instead of `%s`".formatted(restore.answer().get(), asked.result));
+        broken.accept(
+            "answers the query with `%s` instead of `%s`"
+                .formatted(restore.answer().get(), asked.result));
       }
     });
     return Optional.of(
-        new Measured(timeNs, ageNs, missing.size(), "%s took %s, and %s".formatted(subject, DurationText.of(timeNs), content)));
+        new Measured(
+            timeNs,
+            ageNs,
+            missing.size(),
+            "%s took %s, and %s".formatted(subject, DurationText.of(timeNs), content)));
   }
 }

@@ -1,15 +1,16 @@
 package dev.ordeal.checks;
-import dev.ordeal.world.DurationText;
-import dev.ordeal.analysis.Span;
-import java.util.List;
-import dev.ordeal.evidence.OperationKind;
+
+import dev.ordeal.analysis.Arrivals;
 import dev.ordeal.analysis.Run;
-import java.time.Duration;
+import dev.ordeal.analysis.Span;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Views;
+import dev.ordeal.world.DurationText;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import dev.ordeal.analysis.Arrivals;
-import dev.ordeal.evidence.Event;
 import java.util.function.Predicate;
 
 /**
@@ -22,7 +23,9 @@ import java.util.function.Predicate;
  * settled cluster. Inconclusive if it is merely behind, never read its slot, or if the final rows
  * are missing.
  */
-public record ChangesDelivered(Optional<Integer> duplicates, Optional<Integer> orphans, Optional<Duration> pause) implements Check {
+public record ChangesDelivered(
+    Optional<Integer> duplicates, Optional<Integer> orphans, Optional<Duration> pause)
+    implements Check {
   @Override
   public String bound() {
     return "all, in order"
@@ -43,7 +46,8 @@ public record ChangesDelivered(Optional<Integer> duplicates, Optional<Integer> o
     Predicate<Event.ClientOperation> hasArrived = append -> arrivals.placeOf(append).isPresent();
     List<Event.ClientOperation> arrived = Views.filter(writes.present(), hasArrived);
     List<Event.ClientOperation> missing = Views.filter(writes.present(), hasArrived.negate());
-    if (run.evidence().list(Event.ChangesArrived.class).isEmpty() && !run.evidence().list(Event.ChangesReceived.class).isEmpty()) {
+    if (run.evidence().list(Event.ChangesArrived.class).isEmpty()
+        && !run.evidence().list(Event.ChangesReceived.class).isEmpty()) {
       findings.gap("The release that made this run did not record the order of the changes");
       return findings.verdict("");
     }
@@ -61,21 +65,33 @@ public record ChangesDelivered(Optional<Integer> duplicates, Optional<Integer> o
     findings.harm("orphans", orphaned, "1");
     findings.harmSeconds("longest pause", longest.lengthNs());
     String repeated = "%d changes arrived again".formatted(arrivals.duplicates());
-    String surplus = "%d changes arrived that %s does not have".formatted(orphaned, writes.held().leader());
+    String surplus =
+        "%d changes arrived that %s does not have".formatted(orphaned, writes.held().leader());
     String silence =
-        "no new change arrived for %s, %s".formatted(DurationText.of(longest.lengthNs()), CheckText.from(longest.fromNs(), longest.toNs()));
-    duplicates.filter(most -> arrivals.duplicates() > most).ifPresent(_ -> findings.violation(repeated));
+        "no new change arrived for %s, %s"
+            .formatted(
+                DurationText.of(longest.lengthNs()),
+                CheckText.from(longest.fromNs(), longest.toNs()));
+    duplicates
+        .filter(most -> arrivals.duplicates() > most)
+        .ifPresent(_ -> findings.violation(repeated));
     orphans.filter(most -> orphaned > most).ifPresent(_ -> findings.violation(surplus));
     pause
         .filter(most -> longest.lengthNs() > most.toNanos())
-        .ifPresent(_ -> findings.violation(CheckText.sentence(silence), List.of(), longest.fromNs(), longest.toNs()));
+        .ifPresent(_ ->
+            findings.violation(
+                CheckText.sentence(silence), List.of(), longest.fromNs(), longest.toNs()));
     return findings.verdict(
         "The consumer of slot %s received all %d acknowledged writes in order; %s, %s, and %s"
             .formatted(writes.last().slot(), arrived.size(), repeated, surplus, silence));
   }
 
   private static void judgeMissing(
-      Run run, Findings findings, ConsumedWrites writes, List<Event.ClientOperation> missing, List<Event.ClientOperation> passed) {
+      Run run,
+      Findings findings,
+      ConsumedWrites writes,
+      List<Event.ClientOperation> missing,
+      List<Event.ClientOperation> passed) {
     boolean isStuck = writes.last().error().isPresent() && run.hasSettled();
     List<Event.ClientOperation> lost = isStuck ? missing : passed;
     findings.harm("changes missing", lost.size(), "1");
@@ -89,13 +105,18 @@ public record ChangesDelivered(Optional<Integer> duplicates, Optional<Integer> o
                   lost.size(),
                   CheckText.from(fromNs, toNs),
                   isStuck
-                      ? "its reads fail since %s with %s".formatted(DurationText.seconds(writes.last().atNs()), explained(writes.last().error().orElseThrow()))
+                      ? "its reads fail since %s with %s"
+                          .formatted(
+                              DurationText.seconds(writes.last().atNs()),
+                              explained(writes.last().error().orElseThrow()))
                       : "it read on without an error, as it does after a slot was created again"),
           List.of(writes.held().leader()),
           fromNs,
           toNs);
     } else if (!missing.isEmpty()) {
-      findings.gap("The consumer was still %d writes behind at the end of the run".formatted(missing.size()));
+      findings.gap(
+          "The consumer was still %d writes behind at the end of the run"
+              .formatted(missing.size()));
     }
   }
 
@@ -108,14 +129,22 @@ public record ChangesDelivered(Optional<Integer> duplicates, Optional<Integer> o
   }
 
   /** Of two concurrent writes, either may commit first. */
-  private static void judgeOrder(Findings findings, List<Event.ClientOperation> arrived, Arrivals arrivals) {
+  private static void judgeOrder(
+      Findings findings, List<Event.ClientOperation> arrived, Arrivals arrivals) {
     long latestSentNs = Long.MIN_VALUE;
-    for (Event.ClientOperation append : Views.sort(arrived, each -> arrivals.placeOf(each).orElseThrow())) {
+    for (Event.ClientOperation append :
+        Views.sort(arrived, each -> arrivals.placeOf(each).orElseThrow())) {
       if (append.atNs() < latestSentNs) {
         findings.violation(
             "Write %d of %s, acknowledged at %s, arrived after one that was sent at %s"
-                .formatted(append.value().orElseThrow(), append.key(), DurationText.seconds(append.atNs()), DurationText.seconds(latestSentNs)),
-            List.of(), append.atNs(), latestSentNs);
+                .formatted(
+                    append.value().orElseThrow(),
+                    append.key(),
+                    DurationText.seconds(append.atNs()),
+                    DurationText.seconds(latestSentNs)),
+            List.of(),
+            append.atNs(),
+            latestSentNs);
         return;
       }
       latestSentNs = Math.max(latestSentNs, append.sentNs());

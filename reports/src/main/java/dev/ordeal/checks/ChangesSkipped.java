@@ -1,18 +1,14 @@
 package dev.ordeal.checks;
-import dev.ordeal.evidence.Views;
 
-import dev.ordeal.analysis.FinalLeaderRows;
 import dev.ordeal.analysis.Run;
-import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.Event;
-import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Range;
+import dev.ordeal.evidence.Views;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 /**
  * Holds if the consumer of a logical slot has skipped at most {@code atMost} appends. An append was

@@ -1,8 +1,9 @@
 package dev.ordeal.checks;
-import dev.ordeal.world.DurationText;
+
+import dev.ordeal.analysis.AlertSpan;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.evidence.Phase;
-import dev.ordeal.analysis.AlertSpan;
+import dev.ordeal.world.DurationText;
 import java.util.List;
 
 /**
@@ -24,19 +25,27 @@ public record FalseAlerts(long atMost) implements Check {
     long fromNs = run.startOf(Phase.WARM_UP).orElse(0L);
     long toNs = run.firstFaultNs().orElse(run.settledNs());
     findings.needAlerts(fromNs, toNs);
-    List<AlertSpan> calm = AlertSpan.of(run).stream().filter(each -> each.fromNs() <= toNs).toList();
+    List<AlertSpan> calm =
+        AlertSpan.of(run).stream().filter(each -> each.fromNs() <= toNs).toList();
     List<AlertSpan> fired = calm.stream().filter(AlertSpan::isFiring).toList();
     calm.stream()
         .filter(each -> !each.isFiring() && each.includes(toNs))
-        .forEach(each -> findings.gap(each.words() + " was pending without a fault; wait for longer than its `for`"));
+        .forEach(each ->
+            findings.gap(
+                each.words() + " was pending without a fault; wait for longer than its `for`"));
     findings.harm("false alerts", fired.size(), "1");
     findings.seconds("calm time", toNs - fromNs);
     if (fired.size() > atMost) {
       fired.forEach(each ->
           findings.violation(
-              "%s fired at %s without a fault".formatted(each.words(), DurationText.seconds(each.fromNs())),
-              List.of(), each.fromNs(), each.toNs().orElse(toNs)));
+              "%s fired at %s without a fault"
+                  .formatted(each.words(), DurationText.seconds(each.fromNs())),
+              List.of(),
+              each.fromNs(),
+              each.toNs().orElse(toNs)));
     }
-    return findings.verdict("%d alerts fired in %s without a fault".formatted(fired.size(), DurationText.of(toNs - fromNs)));
+    return findings.verdict(
+        "%d alerts fired in %s without a fault"
+            .formatted(fired.size(), DurationText.of(toNs - fromNs)));
   }
 }

@@ -1,18 +1,17 @@
 package dev.ordeal.checks;
-import dev.ordeal.evidence.Phase;
-import dev.ordeal.analysis.WritePause;
-import dev.ordeal.evidence.Views;
-import java.util.Optional;
-import dev.ordeal.analysis.OutageAtHealing;
 
 import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.analysis.FaultSpan;
+import dev.ordeal.analysis.OutageAtHealing;
 import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.PriorFailover;
 import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.WritePause;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.evidence.Sensor;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -184,7 +184,10 @@ final class Findings {
     });
   }
 
-  /** Notes a gap unless the alerts were read regularly from {@code fromNs} to {@code toNs}; returns whether they were. */
+  /**
+   * Notes a gap unless the alerts were read regularly from {@code fromNs} to {@code toNs}; returns
+   * whether they were.
+   */
   boolean needAlerts(long fromNs, long toNs) {
     long lastNs = fromNs;
     Optional<String> error = Optional.empty();
@@ -200,12 +203,15 @@ final class Findings {
         lastNs = read.atNs();
       }
     }
-    boolean wereRead = nextNs != Long.MAX_VALUE && Math.min(nextNs, toNs) - lastNs <= MAX_ALERT_SILENCE_NS;
+    boolean wereRead =
+        nextNs != Long.MAX_VALUE && Math.min(nextNs, toNs) - lastNs <= MAX_ALERT_SILENCE_NS;
     if (!wereRead) {
       gap(
           reads.isEmpty()
               ? "The alerts are read only if the scenario has `alerts`"
-              : "The alerts were not read " + CheckText.from(lastNs, Math.min(nextNs, toNs)) + error.map(": "::concat).orElse(""));
+              : "The alerts were not read "
+                  + CheckText.from(lastNs, Math.min(nextNs, toNs))
+                  + error.map(": "::concat).orElse(""));
     }
     return wereRead;
   }
@@ -246,7 +252,10 @@ final class Findings {
     long lastNs = run.startOf(Phase.FAULTS).orElse(0L);
     for (WritePause pause : pauses) {
       if (pause.fromNs() - lastNs > MAX_SCHEDULE_GAP_NS) {
-        gap("No write was scheduled " + CheckText.from(lastNs, pause.fromNs()) + "; at least 10/s are needed");
+        gap(
+            "No write was scheduled "
+                + CheckText.from(lastNs, pause.fromNs())
+                + "; at least 10/s are needed");
         break;
       }
       lastNs = pause.fromNs();

@@ -1,10 +1,11 @@
 package dev.ordeal.checks;
-import dev.ordeal.world.DurationText;
+
 import dev.ordeal.analysis.Run;
-import java.time.Duration;
 import dev.ordeal.analysis.WritePause;
-import java.util.Optional;
+import dev.ordeal.world.DurationText;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Holds if no write had a {@link WritePause} of more than {@code atMost}, and if the median of the
@@ -21,7 +22,9 @@ public record LongestPause(Duration atMost, Optional<Duration> median) implement
 
   @Override
   public String bound() {
-    return "at most " + DurationText.of(atMost) + median.map(most -> ", median " + DurationText.of(most)).orElse("");
+    return "at most "
+        + DurationText.of(atMost)
+        + median.map(most -> ", median " + DurationText.of(most)).orElse("");
   }
 
   @Override
@@ -36,21 +39,25 @@ public record LongestPause(Duration atMost, Optional<Duration> median) implement
     findings.harmSeconds("longest pause", longest.lengthNs());
     String sentence =
         "The longest wait of a write was %s, %s"
-            .formatted(DurationText.of(longest.lengthNs()), CheckText.from(longest.fromNs(), longest.toNs()));
+            .formatted(
+                DurationText.of(longest.lengthNs()),
+                CheckText.from(longest.fromNs(), longest.toNs()));
     if (longest.lengthNs() > atMost.toNanos()) {
       findings.tooSlow(longest.lengthNs(), atMost);
       findings.violation(sentence, List.of(), longest.fromNs(), longest.toNs());
     } else {
       findings.witness(sentence, List.of(), longest.fromNs(), longest.toNs());
     }
-    long[] lengths = WritePause.ofSteps(run, pauses).stream().mapToLong(WritePause::lengthNs).sorted().toArray();
+    long[] lengths =
+        WritePause.ofSteps(run, pauses).stream().mapToLong(WritePause::lengthNs).sorted().toArray();
     if (lengths.length == 0) {
       return findings.verdict(sentence);
     }
     long middle = (lengths[(lengths.length - 1) / 2] + lengths[lengths.length / 2]) / 2;
     findings.harmSeconds("median pause", middle);
     findings.figure("pauses", lengths.length, "1");
-    String typical = "The median of %d pauses was %s".formatted(lengths.length, DurationText.of(middle));
+    String typical =
+        "The median of %d pauses was %s".formatted(lengths.length, DurationText.of(middle));
     median
         .filter(most -> middle > most.toNanos())
         .ifPresent(most -> {

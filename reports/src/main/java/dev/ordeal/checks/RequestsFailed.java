@@ -1,14 +1,15 @@
 package dev.ordeal.checks;
-import java.util.TreeMap;
-import java.util.List;
+
 import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Views;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.Map;
-import dev.ordeal.evidence.Event;
+import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Holds if at most {@code atMost} requests failed, from the first step to the end of settling.
@@ -36,17 +37,23 @@ public record RequestsFailed(long atMost) implements Check {
     long to = run.settledNs();
     long unhealed = run.unhealedNs().orElse(Long.MAX_VALUE);
     List<Request> scheduled =
-        Views.filter(requests(run), each -> from <= each.scheduledNs && each.scheduledNs < to && each.endedNs < unhealed);
+        Views.filter(
+            requests(run),
+            each -> from <= each.scheduledNs && each.scheduledNs < to && each.endedNs < unhealed);
     List<Request> failed = Views.filter(scheduled, each -> each.error.isPresent());
     findings.needAtLeast(LEAST_REQUESTS, scheduled.size(), "requests were scheduled");
     findings.harm("requests failed", failed.size(), "1");
     findings.figure("requests", scheduled.size(), "1");
     String sentence = "%d of %d requests failed".formatted(failed.size(), scheduled.size());
     if (failed.size() > atMost) {
-      LongSummaryStatistics times = failed.stream().mapToLong(Request::scheduledNs).summaryStatistics();
+      LongSummaryStatistics times =
+          failed.stream().mapToLong(Request::scheduledNs).summaryStatistics();
       findings.violation(
-          "%s, scheduled %s: %s".formatted(sentence, CheckText.from(times.getMin(), times.getMax()), errors(failed)),
-          List.of(), times.getMin(), times.getMax());
+          "%s, scheduled %s: %s"
+              .formatted(sentence, CheckText.from(times.getMin(), times.getMax()), errors(failed)),
+          List.of(),
+          times.getMin(),
+          times.getMax());
     }
     return findings.verdict(sentence);
   }
@@ -54,19 +61,31 @@ public record RequestsFailed(long atMost) implements Check {
   private static List<Request> requests(Run run) {
     return Views.concat(
         Views.map(
-            Views.filter(run.operations(), o -> o.path().equals(Run.PRIMARY) || o.path().equals(Run.REPLICAS)),
-            o -> new Request(o.scheduledNs(), o.atNs(), Run.isServed(o) ? Optional.empty() : o.error().or(() -> Optional.of("unknown")))),
+            Views.filter(
+                run.operations(),
+                o -> o.path().equals(Run.PRIMARY) || o.path().equals(Run.REPLICAS)),
+            o ->
+                new Request(
+                    o.scheduledNs(),
+                    o.atNs(),
+                    Run.isServed(o)
+                        ? Optional.empty()
+                        : o.error().or(() -> Optional.of("unknown")))),
         Views.concat(
-            Views.map(run.evidence().list(Event.ApplicationCall.class),
+            Views.map(
+                run.evidence().list(Event.ApplicationCall.class),
                 call -> new Request(call.scheduledNs(), call.atNs(), call.error())),
-            Views.map(run.evidence().list(Event.ClientInterrupted.class),
+            Views.map(
+                run.evidence().list(Event.ClientInterrupted.class),
                 idle -> new Request(idle.failedNs(), idle.failedNs(), Optional.of(idle.error())))));
   }
 
   /** The most frequent ones. */
   private static String errors(List<Request> failed) {
     return failed.stream()
-        .collect(Collectors.groupingBy(each -> each.error.orElseThrow(), TreeMap::new, Collectors.counting()))
+        .collect(
+            Collectors.groupingBy(
+                each -> each.error.orElseThrow(), TreeMap::new, Collectors.counting()))
         .entrySet()
         .stream()
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())

@@ -1,14 +1,15 @@
 package dev.ordeal.checks;
+
+import dev.ordeal.analysis.Run;
+import dev.ordeal.analysis.Span;
+import dev.ordeal.analysis.WritePause;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.Phase;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
-import dev.ordeal.analysis.WritePause;
-import dev.ordeal.analysis.Span;
 import java.util.List;
-import dev.ordeal.analysis.Run;
-import dev.ordeal.evidence.Phase;
-import dev.ordeal.evidence.Views;
-import dev.ordeal.evidence.Event;
 
 /**
  * Holds if all outages from the first step on add up to at most {@code atMost}. An outage is the
@@ -39,10 +40,12 @@ public record TotalDowntime(Duration atMost) implements Check {
     String sentence =
         outages.isEmpty()
             ? "Writes were not interrupted"
-            : "Writes were out %s, for %s in all".formatted(CheckText.times(outages.size()), DurationText.of(totalNs));
+            : "Writes were out %s, for %s in all"
+                .formatted(CheckText.times(outages.size()), DurationText.of(totalNs));
     if (totalNs > atMost.toNanos()) {
       findings.tooSlow(totalNs, atMost);
-      findings.violation(sentence, List.of(), outages.getFirst().fromNs(), outages.getLast().toNs());
+      findings.violation(
+          sentence, List.of(), outages.getFirst().fromNs(), outages.getLast().toNs());
     }
     return findings.verdict(sentence);
   }
@@ -56,11 +59,13 @@ public record TotalDowntime(Duration atMost) implements Check {
     int waiting = 0;
     long fromNs = startNs;
     for (int next = Views.countUpTo(acknowledged, Event::atNs, startNs); fromNs < endNs; next++) {
-      long toNs = next < acknowledged.size() ? Math.min(endNs, acknowledged.get(next).atNs()) : endNs;
+      long toNs =
+          next < acknowledged.size() ? Math.min(endNs, acknowledged.get(next).atNs()) : endNs;
       while (waiting < pauses.size() && pauses.get(waiting).toNs() <= fromNs) {
         waiting++;
       }
-      if (waiting < pauses.size() && toNs - Math.max(fromNs, pauses.get(waiting).fromNs()) >= SHORTEST.toNanos()) {
+      if (waiting < pauses.size()
+          && toNs - Math.max(fromNs, pauses.get(waiting).fromNs()) >= SHORTEST.toNanos()) {
         outages.add(new Span("", fromNs, toNs));
       }
       fromNs = toNs;

@@ -476,7 +476,8 @@ public sealed interface Event {
    *     belong to another trial
    * @param numbers one for each of {@code writers}
    */
-  record ChangesArrived(long atNs, String slot, boolean afterEmptying, List<String> writers, List<Long> numbers)
+  record ChangesArrived(
+      long atNs, String slot, boolean afterEmptying, List<String> writers, List<Long> numbers)
       implements Event {
     public ChangesArrived {
       writers = List.copyOf(writers);
@@ -543,7 +544,8 @@ public sealed interface Event {
    * @param error that of its last evaluation
    * @param absentMetrics those in its expression of which Prometheus has no series
    */
-  record AlertRuleRead(long atNs, String name, double forSeconds, Optional<String> error, List<String> absentMetrics)
+  record AlertRuleRead(
+      long atNs, String name, double forSeconds, Optional<String> error, List<String> absentMetrics)
       implements Event {
     public AlertRuleRead {
       absentMetrics = List.copyOf(absentMetrics);

@@ -38,8 +38,11 @@ public enum Capability {
   QUORUM_MODE("quorum replication", "use an environment with `mode: quorum`"),
   FAILSAFE_MODE("`failsafe_mode`", "use an environment that has it in `agent.configuration`"),
   ARCHIVE("a WAL archive", "set `archive: on` in the environment"),
-  BACKUPS("backups that Ordeal takes", "set `archive: on` or `archive: pgbackrest` in the environment"),
-  RESTORE("a way to restore a backup", "set `archive: on` in the environment, or `existing.restore` for a running cluster"),
+  BACKUPS(
+      "backups that Ordeal takes", "set `archive: on` or `archive: pgbackrest` in the environment"),
+  RESTORE(
+      "a way to restore a backup",
+      "set `archive: on` in the environment, or `existing.restore` for a running cluster"),
   ALERTS("a Prometheus"),
   ROLLING_RESTART("Patroni's REST API, or Kubernetes", "use an environment that has one of them"),
   REST_API("Patroni's REST API", "use an environment whose agents have it"),
@@ -58,7 +61,9 @@ public enum Capability {
   SEVERAL_PROXIES("several proxies", "set `proxy: { count: 2 }` in the environment"),
   DIRECT_ROUTE("a route without a proxy", "set `route: direct` in the environment"),
   POOLER("a pooler", "set `pooler: on` in the environment"),
-  NODE_POOLERS("a pooler on each node", "set `pooler: on` in the environment; a pooler in front is the member `pooler`"),
+  NODE_POOLERS(
+      "a pooler on each node",
+      "set `pooler: on` in the environment; a pooler in front is the member `pooler`"),
   VIRTUAL_ADDRESS("a virtual address", "set `virtual-address` in the environment"),
   CONSUL_AGENTS("Consul's client agents", "set `store: { kind: consul }` in the environment"),
   NAMED_PEERS("members that find each other by name", "use another store than Consul"),

@@ -1,12 +1,9 @@
 package dev.ordeal.promises;
-import dev.ordeal.checks.FalseAlerts;
-import dev.ordeal.checks.RequestsFailed;
-import dev.ordeal.checks.AlertsResolve;
-import dev.ordeal.checks.TotalDowntime;
 
 import dev.ordeal.analysis.Degradation;
 import dev.ordeal.checks.AcknowledgedWritesLost;
 import dev.ordeal.checks.AddressShared;
+import dev.ordeal.checks.AlertsResolve;
 import dev.ordeal.checks.ApplicationWrites;
 import dev.ordeal.checks.ApplicationWrites.Kind;
 import dev.ordeal.checks.Availability;
@@ -14,6 +11,7 @@ import dev.ordeal.checks.ChangesSkipped;
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.ClientsServedAgain;
 import dev.ordeal.checks.EveryNodeStreamsAgain;
+import dev.ordeal.checks.FalseAlerts;
 import dev.ordeal.checks.FalseFailovers;
 import dev.ordeal.checks.Figure;
 import dev.ordeal.checks.Integrity;
@@ -29,8 +27,10 @@ import dev.ordeal.checks.ReadsStale;
 import dev.ordeal.checks.RegistersLinearizable;
 import dev.ordeal.checks.RegistersLinearizable.UnacknowledgedReads;
 import dev.ordeal.checks.ReplicaReadsNeverGoBack;
+import dev.ordeal.checks.RequestsFailed;
 import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.checks.TimelinesLost;
+import dev.ordeal.checks.TotalDowntime;
 import dev.ordeal.checks.TrafficFiltered;
 import dev.ordeal.checks.UnauthorizedClientsRefused;
 import dev.ordeal.checks.Verdict;
@@ -315,16 +315,20 @@ public final class Promises {
               needs("writes and consumer", Capability.STORAGE, Capability.MANAGED_SETTINGS),
               faults(ChangesSkipped::new)),
           new PromiseType(
-              "changes-delivered",
-              "whether every surviving write reached the consumer of a logical slot, in order",
-              new Breach(Topic.LOST_WRITE, "the consumer of a logical slot did not get the changes as promised"),
-              needs("writes and consumer", Capability.STORAGE, Capability.MANAGED_SETTINGS),
-              PromiseForms::changesDelivered).comparing(),
+                  "changes-delivered",
+                  "whether every surviving write reached the consumer of a logical slot, in order",
+                  new Breach(
+                      Topic.LOST_WRITE,
+                      "the consumer of a logical slot did not get the changes as promised"),
+                  needs("writes and consumer", Capability.STORAGE, Capability.MANAGED_SETTINGS),
+                  PromiseForms::changesDelivered)
+              .comparing(),
           new PromiseType(
               "requests-failed",
               "requests of clients that ended with an error",
               new Breach(Topic.LATE, "requests of clients failed"),
-              needs("writes or reads or application", Capability.WRITE_ROUTE, Capability.READ_ROUTE),
+              needs(
+                  "writes or reads or application", Capability.WRITE_ROUTE, Capability.READ_ROUTE),
               faults(RequestsFailed::new)),
           new PromiseType(
               "longest-pause",
@@ -339,11 +343,12 @@ public final class Promises {
               needs("writes", Capability.WRITE_ROUTE),
               one(AT_MOST_TIME, TotalDowntime::new)),
           new PromiseType(
-              "backup-restores",
-              "whether a restore from the backup and the archive has the acknowledged writes",
-              new Breach(Topic.LOST_WRITE, "the backup could not be restored as promised"),
-              needs("writes", Capability.RESTORE),
-              PromiseForms::backupRestores).comparing(),
+                  "backup-restores",
+                  "whether a restore from the backup and the archive has the acknowledged writes",
+                  new Breach(Topic.LOST_WRITE, "the backup could not be restored as promised"),
+                  needs("writes", Capability.RESTORE),
+                  PromiseForms::backupRestores)
+              .comparing(),
           new PromiseType(
               "alert-fires",
               "time from the first fault until an alert fired",

@@ -1,13 +1,15 @@
 package dev.ordeal.checks;
-import java.util.Optional;
-import java.time.Duration;
-import dev.ordeal.evidence.EvidenceBuilder;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import dev.ordeal.evidence.Phase;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.AlertChanged.State;
-import static org.assertj.core.api.Assertions.assertThat;
+import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.Phase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class AlertPromisesTest {
   private static final long SECOND = 1_000_000_000;
@@ -17,7 +19,12 @@ class AlertPromisesTest {
   private static final Check CALM = new FalseAlerts(0);
 
   private final EvidenceBuilder run =
-      new EvidenceBuilder().leader(0, "node1").phase(0, Phase.WARM_UP).fault(10_000, 30_000, 1, "kill", "node1").phase(50_000, Phase.COLLECT).ended(51_000);
+      new EvidenceBuilder()
+          .leader(0, "node1")
+          .phase(0, Phase.WARM_UP)
+          .fault(10_000, 30_000, 1, "kill", "node1")
+          .phase(50_000, Phase.COLLECT)
+          .ended(51_000);
 
   private void readUntil(int second) {
     for (int at = 0; at <= second; at++) {
@@ -30,7 +37,9 @@ class AlertPromisesTest {
   }
 
   private void rule(double forSeconds, String... absentMetrics) {
-    run.add(new Event.AlertRuleRead(50 * SECOND, "Down", forSeconds, Optional.empty(), List.of(absentMetrics)));
+    run.add(
+        new Event.AlertRuleRead(
+            50 * SECOND, "Down", forSeconds, Optional.empty(), List.of(absentMetrics)));
   }
 
   private Outcome outcome(Check check) {
@@ -45,8 +54,10 @@ class AlertPromisesTest {
     alert(33, State.INACTIVE);
 
     assertThat(List.of(FIRES, RESOLVES, CALM)).extracting(this::outcome).containsOnly(Outcome.PASS);
-    assertThat(FIRES.judge(run.build()).figures()).containsExactly(new Figure("time to alert", 7, "s"));
-    assertThat(RESOLVES.judge(run.build()).figures()).containsExactly(new Figure("time to resolve", 3, "s"));
+    assertThat(FIRES.judge(run.build()).figures())
+        .containsExactly(new Figure("time to alert", 7, "s"));
+    assertThat(RESOLVES.judge(run.build()).figures())
+        .containsExactly(new Figure("time to resolve", 3, "s"));
   }
 
   @Test
@@ -55,8 +66,10 @@ class AlertPromisesTest {
     rule(0, "pg_is_up");
 
     assertThat(outcome(FIRES)).isEqualTo(Outcome.FAIL);
-    assertThat(FIRES.judge(run.build()).words()).contains("the metric pg_is_up, which has no series");
-    assertThat(new AlertFires(List.of("Dwon"), TEN).judge(run.build()).words()).contains("no such rule");
+    assertThat(FIRES.judge(run.build()).words())
+        .contains("the metric pg_is_up, which has no series");
+    assertThat(new AlertFires(List.of("Dwon"), TEN).judge(run.build()).words())
+        .contains("no such rule");
     assertThat(outcome(RESOLVES)).isEqualTo(Outcome.INCONCLUSIVE);
   }
 
@@ -102,7 +115,9 @@ class AlertPromisesTest {
     run.add(new Event.AlertsRead(4 * SECOND, Optional.of("refused")));
     alert(25, State.FIRING);
 
-    assertThat(List.of(FIRES, RESOLVES, CALM)).extracting(this::outcome).containsOnly(Outcome.INCONCLUSIVE);
+    assertThat(List.of(FIRES, RESOLVES, CALM))
+        .extracting(this::outcome)
+        .containsOnly(Outcome.INCONCLUSIVE);
     assertThat(FIRES.judge(run.build()).words()).contains("refused");
   }
 }

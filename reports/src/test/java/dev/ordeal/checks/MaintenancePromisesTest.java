@@ -1,38 +1,63 @@
 package dev.ordeal.checks;
-import java.util.Optional;
-import dev.ordeal.evidence.OperationKind;
-import java.time.Duration;
-import dev.ordeal.evidence.EvidenceBuilder;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import dev.ordeal.evidence.Phase;
-import dev.ordeal.evidence.Event;
-import dev.ordeal.evidence.ClientOutcome;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.evidence.EvidenceBuilder;
+import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.evidence.Phase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class MaintenancePromisesTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /** A write every 10 ms; those of each pause, which begins at a switchover, are answered at its end. */
+  /**
+   * A write every 10 ms; those of each pause, which begins at a switchover, are answered at its
+   * end.
+   */
   private static EvidenceBuilder paused(long... lengthsMs) {
     var run = new EvidenceBuilder().leader(0, "node1").phase(1000, Phase.FAULTS);
     long from = 0;
     for (int i = 0; i < lengthsMs.length; i++) {
       long start = 2000 * (i + 1L);
       long end = start + lengthsMs[i];
-      run.appends("node1", from, start, 10, 1).fault(start, end, i + 1, "switchover", "node1").leader(start + 1, i % 2 == 0 ? "node2" : "node1");
+      run.appends("node1", from, start, 10, 1)
+          .fault(start, end, i + 1, "switchover", "node1")
+          .leader(start + 1, i % 2 == 0 ? "node2" : "node1");
       for (long at = start; at < end; at += 10) {
-        run.operation(at, end - at, Event.PRIMARY, OperationKind.APPEND, ClientOutcome.OK, "w1", at, "node1", 1, "s1");
+        run.operation(
+            at,
+            end - at,
+            Event.PRIMARY,
+            OperationKind.APPEND,
+            ClientOutcome.OK,
+            "w1",
+            at,
+            "node1",
+            1,
+            "s1");
       }
       from = end;
     }
-    return run.appends("node1", from, from + 1000, 10, 1).phase(from + 1000, Phase.COLLECT).ended(from + 1100);
+    return run.appends("node1", from, from + 1000, 10, 1)
+        .phase(from + 1000, Phase.COLLECT)
+        .ended(from + 1100);
   }
 
   private static EvidenceBuilder failing(long toMs) {
-    return new EvidenceBuilder().leader(0, "node1").phase(1000, Phase.FAULTS).appends("node1", 0, 2000, 10, 1)
-        .fault(2000, 2001, 1, "kill", "node1").failing(2000, 2500, 10, ClientOutcome.DEFINITE).appends("node1", 2500, toMs, 10, 1)
-        .phase(toMs, Phase.COLLECT).ended(toMs + 100);
+    return new EvidenceBuilder()
+        .leader(0, "node1")
+        .phase(1000, Phase.FAULTS)
+        .appends("node1", 0, 2000, 10, 1)
+        .fault(2000, 2001, 1, "kill", "node1")
+        .failing(2000, 2500, 10, ClientOutcome.DEFINITE)
+        .appends("node1", 2500, toMs, 10, 1)
+        .phase(toMs, Phase.COLLECT)
+        .ended(toMs + 100);
   }
 
   private static Verdict judge(Check check, EvidenceBuilder run) {
@@ -55,17 +80,26 @@ class MaintenancePromisesTest {
 
   @Test
   void the_pause_is_the_longest_wait_and_its_median_is_that_of_the_switchovers() {
-    Verdict verdict = judge(new LongestPause(SECOND, Optional.of(Duration.ofMillis(400))), paused(300, 900, 400));
+    Verdict verdict =
+        judge(new LongestPause(SECOND, Optional.of(Duration.ofMillis(400))), paused(300, 900, 400));
 
     assertThat(verdict.outcome()).isEqualTo(Outcome.PASS);
-    assertThat(verdict.figures()).contains(new Figure("longest pause", 0.9, "s"), new Figure("median pause", 0.4, "s"));
-    assertThat(judge(new LongestPause(SECOND, Optional.of(Duration.ofMillis(399))), paused(300, 900, 400)).outcome()).isEqualTo(Outcome.FAIL);
-    assertThat(judge(new LongestPause(SECOND, Optional.empty()), paused(1010)).outcome()).isEqualTo(Outcome.FAIL);
+    assertThat(verdict.figures())
+        .contains(new Figure("longest pause", 0.9, "s"), new Figure("median pause", 0.4, "s"));
+    assertThat(
+            judge(
+                    new LongestPause(SECOND, Optional.of(Duration.ofMillis(399))),
+                    paused(300, 900, 400))
+                .outcome())
+        .isEqualTo(Outcome.FAIL);
+    assertThat(judge(new LongestPause(SECOND, Optional.empty()), paused(1010)).outcome())
+        .isEqualTo(Outcome.FAIL);
   }
 
   @Test
   void a_failed_write_waits_until_the_next_acknowledgement() {
-    assertThat(judge(new LongestPause(SECOND, Optional.empty()), failing(4000)).figures()).contains(new Figure("longest pause", 0.502, "s"));
+    assertThat(judge(new LongestPause(SECOND, Optional.empty()), failing(4000)).figures())
+        .contains(new Figure("longest pause", 0.502, "s"));
   }
 
   @Test
@@ -73,14 +107,17 @@ class MaintenancePromisesTest {
     Verdict verdict = judge(new TotalDowntime(SECOND), paused(300, 50, 800));
 
     assertThat(verdict.outcome()).isEqualTo(Outcome.FAIL);
-    assertThat(verdict.figures()).containsExactly(new Figure("total downtime", 1.116, "s"), new Figure("outages", 2, "1"));
-    assertThat(judge(new TotalDowntime(SECOND), failing(4000)).figures()).contains(new Figure("total downtime", 0.51, "s"));
+    assertThat(verdict.figures())
+        .containsExactly(new Figure("total downtime", 1.116, "s"), new Figure("outages", 2, "1"));
+    assertThat(judge(new TotalDowntime(SECOND), failing(4000)).figures())
+        .contains(new Figure("total downtime", 0.51, "s"));
     assertThat(judge(new TotalDowntime(SECOND), failing(4000)).outcome()).isEqualTo(Outcome.PASS);
   }
 
   @Test
   void writes_that_never_resume_hold_no_bound() {
-    for (Check check : List.of(new LongestPause(SECOND, Optional.empty()), new TotalDowntime(SECOND))) {
+    for (Check check :
+        List.of(new LongestPause(SECOND, Optional.empty()), new TotalDowntime(SECOND))) {
       assertThat(judge(check, failing(2500)).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     }
   }
@@ -88,9 +125,17 @@ class MaintenancePromisesTest {
   @Test
   void few_writes_prove_nothing() {
     var sparse =
-        new EvidenceBuilder().leader(0, "node1").phase(1000, Phase.FAULTS).appends("node1", 0, 9000, 1000, 1)
-            .fault(2100, 2200, 1, "kill", "node1").ended(9000);
-    for (Check check : List.of(new RequestsFailed(0), new LongestPause(SECOND, Optional.empty()), new TotalDowntime(SECOND))) {
+        new EvidenceBuilder()
+            .leader(0, "node1")
+            .phase(1000, Phase.FAULTS)
+            .appends("node1", 0, 9000, 1000, 1)
+            .fault(2100, 2200, 1, "kill", "node1")
+            .ended(9000);
+    for (Check check :
+        List.of(
+            new RequestsFailed(0),
+            new LongestPause(SECOND, Optional.empty()),
+            new TotalDowntime(SECOND))) {
       assertThat(judge(check, sparse).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
     }
   }

@@ -148,7 +148,8 @@ public record AssessmentText(Assessment assessment, List<String> comparison) {
             ? "The length of each outage, and so the worst cases, are unknown without a run."
             : (assessment.results().isEmpty() ? "" : "Each row is one run, and so a sample. ")
                 + (hasBounds
-                    ? "The worst case follows from the settings; the crash recovery and replay of a busy database add to it."
+                    ? "The worst case follows from the settings; the crash recovery and replay of a"
+                        + " busy database add to it."
                     : "The settings give no bound on the length of an outage."));
     lines.addAll(skipped());
     String untested =

@@ -1,9 +1,9 @@
 package dev.ordeal.assess;
-import dev.ordeal.assess.failures.ClusterFeatures;
 
 import dev.ordeal.assess.advice.Finding;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.advice.Weakness;
+import dev.ordeal.assess.failures.ClusterFeatures;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.FailureScenarios;
 import dev.ordeal.assess.failures.Forecast;
@@ -93,7 +93,8 @@ public final class Assessor {
       Depth depth,
       boolean simulated,
       long seed,
-      boolean mayLoseCommits, Optional<String> alerts) {}
+      boolean mayLoseCommits,
+      Optional<String> alerts) {}
 
   /** The caller's terminal. */
   public interface Progress {
@@ -120,7 +121,11 @@ public final class Assessor {
     this.folder = folder;
     fingerprint = subject.fingerprint();
     situation = new Situation(subject, request.objective(), List.of());
-    selection = new FailureSelection(subject, request, ClusterFeatures.of(subject.plan(), situation.settings()::parameter, request.alerts()));
+    selection =
+        new FailureSelection(
+            subject,
+            request,
+            ClusterFeatures.of(subject.plan(), situation.settings()::parameter, request.alerts()));
     review = new Review(situation, selection::counts);
     weaknesses = review.weaknesses();
     series =
@@ -170,7 +175,8 @@ public final class Assessor {
   }
 
   private FailureScenarios scenarios(EnvironmentPlan plan, Situation changed) {
-    return new FailureScenarios(plan, subject.plan(), changed.timings(), request.objective(), selection.features());
+    return new FailureScenarios(
+        plan, subject.plan(), changed.timings(), request.objective(), selection.features());
   }
 
   /** Those that apply to the unchanged cluster. */
@@ -314,7 +320,11 @@ public final class Assessor {
             copy.reconfigure().isPresent()
                 ? scenarios(plan.get(), changed)
                 : new FailureScenarios(
-                    plan.get(), subject.plan(), Timings.of(plan.get()), request.objective(), selection.features()),
+                    plan.get(),
+                    subject.plan(),
+                    Timings.of(plan.get()),
+                    request.objective(),
+                    selection.features()),
             changed);
     for (StandardFailure failure : failures) {
       runs.add(failure);

@@ -1,6 +1,6 @@
 package dev.ordeal.assess;
-import dev.ordeal.assess.failures.ClusterFeatures;
 
+import dev.ordeal.assess.failures.ClusterFeatures;
 import dev.ordeal.assess.failures.Forecast;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.assess.input.Subject;
@@ -44,16 +44,21 @@ record FailureSelection(Subject subject, Assessor.Request request, ClusterFeatur
 
   /** Whether a failure is neither run nor mentioned. */
   boolean isNeedless(StandardFailure failure, List<Forecast> forecasts) {
-    if (!failure.existsIn(subject.plan()) || features.lack(failure).isPresent()) { return !(request.namesFailures() && request.failures().contains(failure));
+    if (!failure.existsIn(subject.plan()) || features.lack(failure).isPresent()) {
+      return !(request.namesFailures() && request.failures().contains(failure));
     }
-    return failure.isTargeted() && !failure.concernsFeature() && !(request.namesFailures() && counts(failure))
+    return failure.isTargeted()
+        && !failure.concernsFeature()
+        && !(request.namesFailures() && counts(failure))
         && forecasts.stream().noneMatch(each -> each.failure() == failure);
   }
 
   /** Why a failure is not run; empty if it is. */
   Optional<String> reasonToSkip(StandardFailure failure) {
     EnvironmentPlan plan = subject.plan();
-    if (failure.isTargeted() && !failure.concernsFeature() && !plan.offers(Capability.MANAGED_SETTINGS)) {
+    if (failure.isTargeted()
+        && !failure.concernsFeature()
+        && !plan.offers(Capability.MANAGED_SETTINGS)) {
       return Optional.of("it runs only in Ordeal's own containers");
     }
     boolean mayHaveWatchdog =

@@ -79,7 +79,8 @@ final class DelayMeasurement {
           Optional.empty(),
           Optional.empty(),
           List.of(),
-          Optional.empty(), WorkloadPlan.USUAL_QUEUE_LIMIT);
+          Optional.empty(),
+          WorkloadPlan.USUAL_QUEUE_LIMIT);
 
   private final ContainerEnvironment environment;
   private final World world;

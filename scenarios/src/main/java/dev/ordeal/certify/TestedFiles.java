@@ -1,5 +1,4 @@
 package dev.ordeal.certify;
-import dev.ordeal.environment.AlertSource;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -7,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.ordeal.certificate.FileKind;
 import dev.ordeal.certificate.TestedFile;
 import dev.ordeal.certificate.TestedSetup;
+import dev.ordeal.environment.AlertSource;
 import dev.ordeal.environment.configuration.ImportedProxy;
 import dev.ordeal.environment.plan.EnvironmentKind;
 import dev.ordeal.environment.plan.EnvironmentLibrary;
@@ -141,11 +141,15 @@ final class TestedFiles {
           .kind()
           .projectFiles()
           .map(project -> ProjectHashes.of(project.all(), project.main(), path(project.main())))
-          .filter(hashes -> !files.contains(hashes)) .ifPresent(files::add);
+          .filter(hashes -> !files.contains(hashes))
+          .ifPresent(files::add);
       if (set.scenario().alerts().orElse(null) instanceof AlertSource.Started prometheus) {
         prometheus.files().stream()
             .map(AlertSource.Started::path)
-            .flatMap(file -> TextFile.read(file, new Problems()).map(text -> TestedFile.of(FileKind.CONFIGURATION, path(file), text)).stream())
+            .flatMap(file ->
+                TextFile.read(file, new Problems())
+                    .map(text -> TestedFile.of(FileKind.CONFIGURATION, path(file), text))
+                    .stream())
             .filter(rules -> !files.contains(rules))
             .forEach(files::add);
       }

@@ -1,28 +1,31 @@
 package dev.ordeal.engine;
-import java.util.HashSet;
-import java.util.function.Consumer;
-import java.util.SequencedMap;
-import dev.ordeal.environment.AlertSource;
-import java.time.Duration;
-import dev.ordeal.checks.Check;
+
 import dev.ordeal.checks.AlertFires;
-import java.util.LinkedHashMap;
 import dev.ordeal.checks.AlertsResolve;
-import java.util.Set;
-import java.io.IOException;
-import dev.ordeal.evidence.Event;
-import dev.ordeal.world.TaskGroup;
-import java.util.function.BooleanSupplier;
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.List;
-import java.nio.file.Path;
+import dev.ordeal.checks.Check;
+import dev.ordeal.environment.AlertSource;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.running.Alerts;
-import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.AlertChanged.State;
+import dev.ordeal.evidence.FaultMark;
+import dev.ordeal.world.TaskGroup;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Records the alerts of a run, and keeps the run going until its promises about them are decided. */
+/**
+ * Records the alerts of a run, and keeps the run going until its promises about them are decided.
+ */
 final class AlertWatch {
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
@@ -73,7 +76,8 @@ final class AlertWatch {
       return;
     }
     readNs = run.nowNs();
-    for (Alerts.Alert alert : Stream.concat(active.keySet().stream(), now.keySet().stream()).distinct().toList()) {
+    for (Alerts.Alert alert :
+        Stream.concat(active.keySet().stream(), now.keySet().stream()).distinct().toList()) {
       State state = now.getOrDefault(alert, State.INACTIVE);
       if (state != active.get(alert)) {
         run.recorder().record(new Event.AlertChanged(readNs, alert.name(), alert.labels(), state));
@@ -104,7 +108,9 @@ final class AlertWatch {
     }
   }
 
-  /** Precedes the final healing, which would take away the cause of an alert that is not due yet. */
+  /**
+   * Precedes the final healing, which would take away the cause of an alert that is not due yet.
+   */
   void awaitFiring() {
     for (Check check : promises) {
       if (check instanceof AlertFires promise) {
@@ -145,7 +151,14 @@ final class AlertWatch {
     }
     try {
       for (Alerts.AlertingRule rule : alerts.rules()) {
-        run.recorder().record(new Event.AlertRuleRead(run.nowNs(), rule.name(), rule.forSeconds(), rule.error(), rule.absentMetrics()));
+        run.recorder()
+            .record(
+                new Event.AlertRuleRead(
+                    run.nowNs(),
+                    rule.name(),
+                    rule.forSeconds(),
+                    rule.error(),
+                    rule.absentMetrics()));
       }
     } catch (IOException e) {
       run.note("could not read the alerting rules: " + e.getMessage());

@@ -1,20 +1,21 @@
 package dev.ordeal.engine;
-import dev.ordeal.environment.running.Backups;
+
 import dev.ordeal.checks.BackupRestores;
-import java.time.Duration;
-import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.Map;
-import java.io.IOException;
-import dev.ordeal.world.TaskGroup;
-import dev.ordeal.evidence.Event;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import dev.ordeal.world.Task;
-import java.util.concurrent.atomic.AtomicReference;
-import dev.ordeal.names.NodeName;
-import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.Waiting;
+import dev.ordeal.environment.running.Backups;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.Task;
+import dev.ordeal.world.TaskGroup;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the steps {@code backup} and {@code restore-point}, and the restores after a run. */
 final class BackupRunner {
@@ -45,7 +46,8 @@ final class BackupRunner {
         "the backup",
         (primary, startedNs) -> {
           String label = backups().take(primary);
-          run.recorder().record(new Event.BackupTaken(run.nowNs(), startedNs, primary.value(), label));
+          run.recorder()
+              .record(new Event.BackupTaken(run.nowNs(), startedNs, primary.value(), label));
         });
   }
 
@@ -65,7 +67,8 @@ final class BackupRunner {
   }
 
   private StepResult onPrimary(String subject, Work work) throws UnresolvedTarget {
-    NodeName primary = resolver.awaitLeader().orElseThrow(() -> new UnresolvedTarget(resolver.whyNoLeader()));
+    NodeName primary =
+        resolver.awaitLeader().orElseThrow(() -> new UnresolvedTarget(resolver.whyNoLeader()));
     return interruptibly(
         subject,
         () -> {
@@ -73,9 +76,11 @@ final class BackupRunner {
             work.on(primary, run.nowNs());
             return StepResult.met();
           } catch (Backups.Failed e) {
-            return new StepResult.Missed("%s failed on %s: %s".formatted(subject, primary, e.getMessage()), primary);
+            return new StepResult.Missed(
+                "%s failed on %s: %s".formatted(subject, primary, e.getMessage()), primary);
           } catch (IOException e) {
-            return new StepResult.Unknown("%s on %s has no result: %s".formatted(subject, primary, e.getMessage()), primary);
+            return new StepResult.Unknown(
+                "%s on %s has no result: %s".formatted(subject, primary, e.getMessage()), primary);
           }
         });
   }
@@ -83,17 +88,30 @@ final class BackupRunner {
   /** Makes the restores of a promise, except those to points that the steps did not reach. */
   void restore(BackupRestores promise, NodeName primary) {
     for (String target : promise.points()) {
-      Optional<String> name = Optional.of(target).filter(each -> !each.equals(BackupRestores.LATEST));
+      Optional<String> name =
+          Optional.of(target).filter(each -> !each.equals(BackupRestores.LATEST));
       Optional<Backups.Point> point = name.map(points::get);
       if (name.isPresent() == point.isPresent()) {
         var order =
-            new Backups.Order(primary, point, point.isPresent() || promise.losing().isEmpty(), promise.query().map(BackupRestores.Query::sql));
-        Backups.Restored result = interruptibly("the restore to " + target, () -> backups().restore(order));
+            new Backups.Order(
+                primary,
+                point,
+                point.isPresent() || promise.losing().isEmpty(),
+                promise.query().map(BackupRestores.Query::sql));
+        Backups.Restored result =
+            interruptibly("the restore to " + target, () -> backups().restore(order));
         long nowNs = run.nowNs();
         run.recorder()
             .record(
                 new Event.RestoreEnded(
-                    nowNs, nowNs - result.time().toNanos(), name, result.failure(), result.unknown(), result.archiveFault(), result.answer(), result.rows()));
+                    nowNs,
+                    nowNs - result.time().toNanos(),
+                    name,
+                    result.failure(),
+                    result.unknown(),
+                    result.archiveFault(),
+                    result.answer(),
+                    result.rows()));
       }
     }
   }
@@ -117,7 +135,9 @@ final class BackupRunner {
                 }
               });
       run.interruption().await(task::isDone, POLL_INTERVAL, LIMIT);
-      return Optional.ofNullable(result.get()).orElseThrow(() -> new EnvironmentFailed(subject + " did not end")).get();
+      return Optional.ofNullable(result.get())
+          .orElseThrow(() -> new EnvironmentFailed(subject + " did not end"))
+          .get();
     } finally {
       group.kill();
     }

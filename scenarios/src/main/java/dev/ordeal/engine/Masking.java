@@ -114,12 +114,21 @@ final class Masking {
       case Event.KubernetesChange e ->
           new Event.KubernetesChange(e.atNs(), e.aspect(), e.object(), e.nodes(), of(e.words()));
       case Event.RestoreEnded e ->
-          new Event.RestoreEnded(e.atNs(), e.startedNs(), e.point(), e.failure().map(this::of), e.unknown().map(this::of),
-              e.archiveFault().map(this::of), e.answer().map(this::of), e.rows());
+          new Event.RestoreEnded(
+              e.atNs(),
+              e.startedNs(),
+              e.point(),
+              e.failure().map(this::of),
+              e.unknown().map(this::of),
+              e.archiveFault().map(this::of),
+              e.answer().map(this::of),
+              e.rows());
       case Event.AlertsRead e -> new Event.AlertsRead(e.atNs(), e.error().map(this::of));
-      case Event.AlertChanged e -> new Event.AlertChanged(e.atNs(), e.name(), of(e.labels()), e.state());
+      case Event.AlertChanged e ->
+          new Event.AlertChanged(e.atNs(), e.name(), of(e.labels()), e.state());
       case Event.AlertRuleRead e ->
-          new Event.AlertRuleRead(e.atNs(), e.name(), e.forSeconds(), e.error().map(this::of), e.absentMetrics());
+          new Event.AlertRuleRead(
+              e.atNs(), e.name(), e.forSeconds(), e.error().map(this::of), e.absentMetrics());
       case Event.SensorStopped e ->
           new Event.SensorStopped(e.atNs(), e.sensor(), e.target(), of(e.reason()));
       case Event.Note e ->
@@ -154,7 +163,10 @@ final class Masking {
           Event.IdleClients _,
           Event.ConsumerState _,
           Event.ConsumerIdle _,
-          Event.ChangesReceived _, Event.ChangesArrived _, Event.BackupTaken _, Event.RestorePointSet _,
+          Event.ChangesReceived _,
+          Event.ChangesArrived _,
+          Event.BackupTaken _,
+          Event.RestorePointSet _,
           Event.ClientInterrupted _,
           Event.ApplicationRows _ ->
           event;

@@ -129,8 +129,9 @@ final class OperationRunner {
 
   /**
    * @param retryFor how long to retry after a refusal
- * @return whether it counts as applied
- */ private boolean perform(Requested requested, boolean mustSucceed, Duration retryFor) {
+   * @return whether it counts as applied
+   */
+  private boolean perform(Requested requested, boolean mustSucceed, Duration retryFor) {
     int id = requested.id();
     Operation operation = requested.operation();
     String name = operation.yamlName();
@@ -154,11 +155,15 @@ final class OperationRunner {
           FaultMark.FAILED,
           operations.means(),
           detail,
-          isRefusal ? Optional.of(Reason.REFUSED) : Optional.empty()); return false; }
+          isRefusal ? Optional.of(Reason.REFUSED) : Optional.empty());
+      return false;
+    }
     marks.put(id, name, targets, FaultMark.APPLIED, operations.means(), detail);
     if (operation instanceof Operation.Maintenance mode && mode.on()) {
       maintenance = Optional.of(id);
-      maintenanceSinceNs = marks.nowNs(); return true; }
+      maintenanceSinceNs = marks.nowNs();
+      return true;
+    }
     if (operation instanceof Operation.Maintenance) {
       // The operation that switched maintenance on is marked as ended.
       maintenance.ifPresent(
@@ -173,7 +178,7 @@ final class OperationRunner {
         operations.means(),
         "nothing to heal",
         Optional.of(Reason.NOTHING_TO_HEAL));
- return true;
+    return true;
   }
 
   /** When maintenance mode was switched on; empty if it is off. */
@@ -228,7 +233,7 @@ final class OperationRunner {
       case Operation.RestartServer o -> List.of(o.node().value());
       case Operation.Reinitialize o -> List.of(o.node().value());
       case Operation.UpdateNode o -> List.of(o.node().value());
- case Operation.ReplaceAgent o -> List.of(o.node().value());
+      case Operation.ReplaceAgent o -> List.of(o.node().value());
       case Operation.Reconfigure _, Operation.RollingRestart _ -> List.of();
       case Operation.Scheduled o -> targets(o.operation());
       case Operation.Maintenance o -> List.of();

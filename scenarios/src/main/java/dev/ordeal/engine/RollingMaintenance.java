@@ -1,17 +1,18 @@
 package dev.ordeal.engine;
-import java.util.List;
-import dev.ordeal.environment.running.Operation;
+
+import dev.ordeal.environment.Waiting;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Operation;
+import dev.ordeal.environment.running.Probes;
+import dev.ordeal.language.StepAction;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
+import dev.ordeal.world.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.function.Supplier;
-import dev.ordeal.language.StepAction;
+import java.util.List;
 import java.util.Optional;
-import dev.ordeal.promises.Capability;
-import dev.ordeal.names.NodeName;
-import dev.ordeal.environment.running.Probes;
-import dev.ordeal.environment.Waiting;
-import dev.ordeal.world.DurationText;
+import java.util.function.Supplier;
 
 /**
  * Restarts or updates all nodes as an administrator does: one replica after the other, then a
@@ -29,10 +30,12 @@ record RollingMaintenance(RunContext run, TargetResolver resolver, OperationRunn
     List<NodeName> left = new ArrayList<>(run.environment().plan().nodes());
     boolean isAlone = left.size() == 1;
     while (state.isMet() && !left.isEmpty()) {
-      NodeName leader = resolver.awaitLeader().orElseThrow(() -> new UnresolvedTarget(resolver.whyNoLeader()));
+      NodeName leader =
+          resolver.awaitLeader().orElseThrow(() -> new UnresolvedTarget(resolver.whyNoLeader()));
       NodeName node = left.stream().filter(each -> !each.equals(leader)).findFirst().orElse(leader);
       boolean handsOver = node.equals(leader) && !isAlone;
-      Operation next = handsOver ? new Operation.Switchover(leader, Optional.empty()) : renewal(action, node);
+      Operation next =
+          handsOver ? new Operation.Switchover(leader, Optional.empty()) : renewal(action, node);
       if (!operations.perform(next)) {
         break;
       }
@@ -49,13 +52,16 @@ record RollingMaintenance(RunContext run, TargetResolver resolver, OperationRunn
   private static Operation renewal(StepAction.Rolling action, NodeName node) {
     return switch (action) {
       case StepAction.RollingRestart _ -> new Operation.RestartServer(node);
-      case StepAction.RollingUpdate(var image, var patroni) -> new Operation.UpdateNode(node, image, patroni);
+      case StepAction.RollingUpdate(var image, var patroni) ->
+          new Operation.UpdateNode(node, image, patroni);
     };
   }
 
   private StepResult awaitComplete(String when) throws UnresolvedTarget {
     EnvironmentPlan plan = run.environment().plan();
-    var streaming = new Expectations(run, resolver).condition(new StepAction.Expectation.Streaming(plan.nodes().size() - 1), run.nowNs());
+    var streaming =
+        new Expectations(run, resolver)
+            .condition(new StepAction.Expectation.Streaming(plan.nodes().size() - 1), run.nowNs());
     Supplier<StepResult> state =
         () -> {
           StepResult result = streaming.check();
@@ -64,7 +70,11 @@ record RollingMaintenance(RunContext run, TargetResolver resolver, OperationRunn
     try (var _ = Waiting.begin(run.world(), "the cluster to be complete " + when)) {
       return run.interruption().await(() -> state.get().isMet(), POLL_INTERVAL, RECOVERY_LIMIT)
           ? StepResult.met()
-          : state.get().withDetail(detail -> "the cluster was not complete within %s %s: %s".formatted(DurationText.of(RECOVERY_LIMIT), when, detail));
+          : state
+              .get()
+              .withDetail(detail ->
+                  "the cluster was not complete within %s %s: %s"
+                      .formatted(DurationText.of(RECOVERY_LIMIT), when, detail));
     }
   }
 
@@ -74,13 +84,16 @@ record RollingMaintenance(RunContext run, TargetResolver resolver, OperationRunn
     if (!cluster.answered()) {
       return new StepResult.Unknown("the leader did not answer");
     }
-    if (plan.offers(Capability.SYNCHRONOUS_MODE) && plan.nodes().size() > 1 && cluster.synchronousStandbys().isEmpty()) {
+    if (plan.offers(Capability.SYNCHRONOUS_MODE)
+        && plan.nodes().size() > 1
+        && cluster.synchronousStandbys().isEmpty()) {
       return new StepResult.Missed("there was no synchronous standby");
     }
     return plan.nodes().stream()
         .filter(node -> !isServing(node, cluster.leader().equals(Optional.of(node))))
         .findFirst()
-        .<StepResult>map(node -> new StepResult.Unknown("the agent of " + node + " did not report its role", node))
+        .<StepResult>map(node ->
+            new StepResult.Unknown("the agent of " + node + " did not report its role", node))
         .orElse(StepResult.met());
   }
 
@@ -90,6 +103,7 @@ record RollingMaintenance(RunContext run, TargetResolver resolver, OperationRunn
     return leads
         ? agent.primaryStatus().equals(Optional.of(HEALTHY))
         : agent.replicaStatus().equals(Optional.of(HEALTHY))
-            || (agent.state().equals(Optional.of("running")) && agent.role().equals(Optional.of("replica")));
+            || (agent.state().equals(Optional.of("running"))
+                && agent.role().equals(Optional.of("replica")));
   }
 }

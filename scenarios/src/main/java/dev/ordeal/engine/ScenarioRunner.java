@@ -1,9 +1,8 @@
 package dev.ordeal.engine;
-import dev.ordeal.checks.Check;
-import dev.ordeal.checks.ChangesDelivered;
-import dev.ordeal.checks.BackupRestores;
-import java.util.function.BooleanSupplier;
 
+import dev.ordeal.checks.BackupRestores;
+import dev.ordeal.checks.ChangesDelivered;
+import dev.ordeal.checks.Check;
 import dev.ordeal.checks.EveryNodeStreamsAgain;
 import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.engine.RunInterruption.Aborted;
@@ -33,6 +32,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -75,7 +75,7 @@ final class ScenarioRunner {
   private final StepRunner steps;
   private Optional<ApplicationWorkload> application = Optional.empty();
   private Optional<AlertWatch> alerts = Optional.empty();
- private boolean hasSettled;
+  private boolean hasSettled;
 
   /**
    * @param run on an environment that is ready
@@ -396,7 +396,7 @@ final class ScenarioRunner {
       throw failure;
     } finally {
       application.ifPresent(started -> started.close(this::keep));
- alerts.ifPresent(watch -> watch.close(this::keep));
+      alerts.ifPresent(watch -> watch.close(this::keep));
       steps.close();
       recorder.record(new Event.RunEnded(recorder.nowNs(), reason.isEmpty(), reason));
     }
@@ -419,7 +419,7 @@ final class ScenarioRunner {
       enter(Phase.COLLECT);
       environment.inspect(new Inspection.StealTime(), recorder);
       alerts.ifPresent(AlertWatch::stop);
- workload.stop(abortReason.isEmpty() ? this::awaitConsumer : _ -> {});
+      workload.stop(abortReason.isEmpty() ? this::awaitConsumer : _ -> {});
       application.ifPresent(ApplicationWorkload::stop);
       String shortfall = hasSettled ? background.shortfall() : "";
       background.stop();

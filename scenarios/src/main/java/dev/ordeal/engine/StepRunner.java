@@ -31,8 +31,8 @@ final class StepRunner implements AutoCloseable {
   private final OperationRunner operations;
   private final CommandRunner commands;
   private final Expectations expectations;
- private final BackupRunner backups;
- private volatile Consumer<Event.FaultMarked> markListener = _ -> {};
+  private final BackupRunner backups;
+  private volatile Consumer<Event.FaultMarked> markListener = _ -> {};
 
   /**
    * @param sensors raise their rate with each fault; empty if there are none
@@ -60,7 +60,7 @@ final class StepRunner implements AutoCloseable {
     operations = new OperationRunner(run, resolver, marks);
     commands = new CommandRunner(run, resolver, injector, marks);
     expectations = new Expectations(run, resolver);
- backups = new BackupRunner(run, resolver);
+    backups = new BackupRunner(run, resolver);
   }
 
   TargetResolver resolver() {
@@ -81,10 +81,10 @@ final class StepRunner implements AutoCloseable {
   }
 
   BackupRunner backups() {
- return backups;
- }
+    return backups;
+  }
 
- OperationRunner operations() {
+  OperationRunner operations() {
     return operations;
   }
 
@@ -114,7 +114,8 @@ final class StepRunner implements AutoCloseable {
         case StepAction.DisableSensor off -> switchOff(off.disabledSensor());
         case StepAction.Injection injection -> inject(injection, step);
         // On Kubernetes, the operator does it.
-        case StepAction.Rolling rolling when !run.environment().plan().offers(Capability.KUBERNETES) ->
+        case StepAction.Rolling rolling
+            when !run.environment().plan().offers(Capability.KUBERNETES) ->
             new RollingMaintenance(run, resolver, operations).perform(rolling);
         case StepAction.TakeBackup() -> backups.take();
         case StepAction.RestorePoint(String name) -> backups.mark(name);

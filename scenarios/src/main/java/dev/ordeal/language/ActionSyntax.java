@@ -1,6 +1,6 @@
 package dev.ordeal.language;
-import dev.ordeal.checks.BackupRestores;
 
+import dev.ordeal.checks.BackupRestores;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.fault.FaultType.End;
 import dev.ordeal.environment.plan.AgentPlan;
@@ -38,9 +38,17 @@ final class ActionSyntax {
           .partly()
           .map(values -> new StepAction.Switchover(values.get(OPTIONAL_TO)));
   private static final Field<String> IMAGE =
-      Field.optional("image", Scalars.TEXT, "An image that is derived from the nodes' own. Default: the same.");
+      Field.optional(
+          "image",
+          Scalars.TEXT,
+          "An image that is derived from the nodes' own. Default: the same.");
   private static final Field<String> PATRONI =
-      Field.optional("patroni", Scalars.TEXT.that(text -> text.matches("\\d+\\.\\d+\\.\\d+"), "expected a release of Patroni", "use a value such as 4.1.5"),
+      Field.optional(
+          "patroni",
+          Scalars.TEXT.that(
+              text -> text.matches("\\d+\\.\\d+\\.\\d+"),
+              "expected a release of Patroni",
+              "use a value such as 4.1.5"),
           "The release of Patroni that the new image has.");
   private static final Field<Duration> IN =
       Field.required("in", Scalars.DURATION, "The time until it is due.");
@@ -94,15 +102,25 @@ final class ActionSyntax {
           verb(
               "rolling-update",
               Form.of("`rolling-update`", IMAGE, PATRONI)
-                  .that(values -> !values.has(IMAGE) || !values.has(PATRONI), "`image` and `patroni` exclude each other", "remove one")
-                  .map(values -> new StepAction.RollingUpdate(values.get(IMAGE), values.get(PATRONI))),
+                  .that(
+                      values -> !values.has(IMAGE) || !values.has(PATRONI),
+                      "`image` and `patroni` exclude each other",
+                      "remove one")
+                  .map(values ->
+                      new StepAction.RollingUpdate(values.get(IMAGE), values.get(PATRONI))),
               "Gives all nodes a new container one after the other, the replicas first."),
-          verb("backup", Form.of("`backup`").map(_ -> new StepAction.TakeBackup()), "Takes a full backup of the primary."),
+          verb(
+              "backup",
+              Form.of("`backup`").map(_ -> new StepAction.TakeBackup()),
+              "Takes a full backup of the primary."),
           verb(
               "restore-point",
               Scalars.TEXT
-                  .that(name -> name.matches("[\\w-]{1,40}") && !name.equals(BackupRestores.LATEST), "invalid name for a restore point",
-                      "use up to 40 letters, digits and hyphens, such as before-the-drop, but not latest")
+                  .that(
+                      name -> name.matches("[\\w-]{1,40}") && !name.equals(BackupRestores.LATEST),
+                      "invalid name for a restore point",
+                      "use up to 40 letters, digits and hyphens, such as before-the-drop, but not"
+                          + " latest")
                   .map(StepAction.RestorePoint::new),
               "Names the present moment, to which `backup-restores` can restore."),
           verb(

@@ -1,49 +1,63 @@
 package dev.ordeal.language;
-import java.util.List;
+
 import dev.ordeal.environment.AlertSource;
-import java.time.Duration;
-import dev.ordeal.yaml.LocatedNode;
-import dev.ordeal.yaml.Field;
-import java.util.TreeMap;
-import dev.ordeal.yaml.Form;
 import dev.ordeal.environment.plan.StoredInput;
-import dev.ordeal.yaml.Scalars;
-import dev.ordeal.yaml.Shapes;
-import dev.ordeal.yaml.Problems;
-import java.util.SortedMap;
 import dev.ordeal.promises.Capability;
-import java.util.Optional;
+import dev.ordeal.yaml.Field;
+import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Located;
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
-import java.nio.file.Files;
+import dev.ordeal.yaml.Shapes;
 import dev.ordeal.yaml.Values;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The key {@code alerts} of a scenario. */
 final class AlertsForm {
   private static final Shape<SortedMap<String, String>> LABEL_VALUES =
       Shapes.mapOf("labels", Scalars.TEXT)
-          .that(labels -> labels.keySet().stream().allMatch(name -> name.matches("[a-zA-Z]\\w*")), "invalid name of a label", "use letters, digits and _");
+          .that(
+              labels -> labels.keySet().stream().allMatch(name -> name.matches("[a-zA-Z]\\w*")),
+              "invalid name of a label",
+              "use letters, digits and _");
 
   private static final Field<List<Located<String>>> RULES =
       Field.required(
           "rules",
-          Shapes.oneOrMore("files", Scalars.TEXT.that(path -> path.indexOf(0) < 0, "invalid path", "remove the NUL character").located()),
+          Shapes.oneOrMore(
+              "files",
+              Scalars.TEXT
+                  .that(path -> path.indexOf(0) < 0, "invalid path", "remove the NUL character")
+                  .located()),
           "Rule files for the Prometheus that Ordeal starts; the paths are relative to this file.");
   private static final Field<Duration> INTERVAL =
       Field.optional(
           "interval",
           Scalars.milliseconds("Prometheus", Duration.ofSeconds(1), Duration.ofMinutes(5)),
           "The time between two scrapes, and between two evaluations. Default: 15s.");
-  private static final Field<SortedMap<String, String>> LABELS = Field.optional("labels", LABEL_VALUES, "Further labels of all targets.");
+  private static final Field<SortedMap<String, String>> LABELS =
+      Field.optional("labels", LABEL_VALUES, "Further labels of all targets.");
 
   private static final Field<URI> PROMETHEUS =
       Field.required(
           "prometheus",
-          Scalars.scalar("a URL without a password", Shape.schema("type", "string"), "use a value such as https://prometheus.example.com", AlertsForm::url),
+          Scalars.scalar(
+              "a URL without a password",
+              Shape.schema("type", "string"),
+              "use a value such as https://prometheus.example.com",
+              AlertsForm::url),
           "The URL of the Prometheus that watches a running cluster.");
-  private static final Field<SortedMap<String, String>> MATCHING = Field.optional("matching", LABEL_VALUES, "The labels that an alert must have to count.");
+  private static final Field<SortedMap<String, String>> MATCHING =
+      Field.optional("matching", LABEL_VALUES, "The labels that an alert must have to count.");
 
   static final Field<AlertSource> ALERTS =
       Field.optional(
@@ -51,9 +65,15 @@ final class AlertsForm {
           Shapes.either(
               node -> node.at(PROMETHEUS.name()).isPresent(),
               Form.of("`alerts`", PROMETHEUS, MATCHING)
-                  .map(values -> new AlertSource.Existing(values.need(PROMETHEUS), values.get(MATCHING, new TreeMap<>()))),
+                  .map(values ->
+                      new AlertSource.Existing(
+                          values.need(PROMETHEUS), values.get(MATCHING, new TreeMap<>()))),
               Form.of("`alerts`", RULES, INTERVAL, LABELS)
-                  .map(values -> new AlertSource.Started(values.need(RULES), values.get(INTERVAL, Duration.ofSeconds(15)), values.get(LABELS, new TreeMap<>())))),
+                  .map(values ->
+                      new AlertSource.Started(
+                          values.need(RULES),
+                          values.get(INTERVAL, Duration.ofSeconds(15)),
+                          values.get(LABELS, new TreeMap<>())))),
           "The Prometheus whose alerts are recorded.");
 
   private AlertsForm() {}
@@ -68,17 +88,26 @@ final class AlertsForm {
   }
 
   static void check(Values file, Problems problems) {
-    if (file.get(ALERTS).orElse(null) instanceof AlertSource.Started own && !StoredInput.contains(file.position())) {
+    if (file.get(ALERTS).orElse(null) instanceof AlertSource.Started own
+        && !StoredInput.contains(file.position())) {
       own.files().stream()
           .filter(name -> !Files.isRegularFile(AlertSource.Started.path(name)))
-          .forEach(name -> problems.add(name.position(), "there is no file " + AlertSource.Started.path(name), "the path is relative to the scenario file"));
+          .forEach(name ->
+              problems.add(
+                  name.position(),
+                  "there is no file " + AlertSource.Started.path(name),
+                  "the path is relative to the scenario file"));
     }
     if (!file.has(ALERTS)) {
       file.get(ScenarioForm.PROMISES).stream()
           .flatMap(promises -> promises.mapping().entries().stream())
           .map(LocatedNode.Entry::key)
           .filter(key -> Need.ofPromise(key.text()).contains(Capability.ALERTS))
-          .forEach(key -> problems.add(key.position(), "`" + key.text() + "` needs `alerts` in the scenario", "add `alerts: { rules: FILE }`"));
+          .forEach(key ->
+              problems.add(
+                  key.position(),
+                  "`" + key.text() + "` needs `alerts` in the scenario",
+                  "add `alerts: { rules: FILE }`"));
     }
   }
 }

@@ -14,14 +14,21 @@ import java.time.Duration;
  */
 public record ConsumerPlan(String slot, Duration interval, boolean createsFailoverSlot) {
   private static final Field<Boolean> FAILOVER =
-      Field.optional("failover", Scalars.SWITCH, "Whether the consumer creates the slot, as a failover slot of PostgreSQL 17.");
+      Field.optional(
+          "failover",
+          Scalars.SWITCH,
+          "Whether the consumer creates the slot, as a failover slot of PostgreSQL 17.");
   private static final Field<String> SLOT =
-      Field.required("slot", Scalars.TEXT, "A logical slot with the plugin pgoutput or test_decoding.");
+      Field.required(
+          "slot", Scalars.TEXT, "A logical slot with the plugin pgoutput or test_decoding.");
   private static final Field<Duration> INTERVAL =
       Field.optional("interval", Scalars.DURATION, "The time between two reads.");
 
   static final Shape<ConsumerPlan> SHAPE =
       Form.of("`consumer`", SLOT, INTERVAL, FAILOVER)
           .map(values ->
-              new ConsumerPlan(values.need(SLOT), values.get(INTERVAL, Duration.ofSeconds(1)), values.get(FAILOVER, false)));
+              new ConsumerPlan(
+                  values.need(SLOT),
+                  values.get(INTERVAL, Duration.ofSeconds(1)),
+                  values.get(FAILOVER, false)));
 }

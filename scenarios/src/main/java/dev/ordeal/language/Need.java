@@ -1,8 +1,8 @@
 package dev.ordeal.language;
-import dev.ordeal.environment.AlertSource;
 
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.ReadsDistributed;
+import dev.ordeal.environment.AlertSource;
 import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.fault.FaultType;
 import dev.ordeal.environment.plan.AgentPlan;
@@ -48,8 +48,14 @@ public record Need(Position place, String word, Capability capability, String no
           add(needs, load, ScenarioForm.APPLICATION, Capability.REAL_PROGRAMS);
           load.get(ScenarioForm.CONSUMER)
               .filter(ConsumerPlan::createsFailoverSlot)
-              .ifPresent(_ -> needs.add(new Need(load.keyOf(ScenarioForm.CONSUMER), "failover", Capability.OWN_CONTAINERS)));
-          load.get(ScenarioForm.APPLICATION) .flatMap(WorkloadPlan.ApplicationLoad::http)
+              .ifPresent(_ ->
+                  needs.add(
+                      new Need(
+                          load.keyOf(ScenarioForm.CONSUMER),
+                          "failover",
+                          Capability.OWN_CONTAINERS)));
+          load.get(ScenarioForm.APPLICATION)
+              .flatMap(WorkloadPlan.ApplicationLoad::http)
               .filter(http -> http.container() instanceof HttpApplication.Service)
               .map(_ -> load.keyOf(ScenarioForm.APPLICATION))
               .ifPresent(
@@ -60,8 +66,10 @@ public record Need(Position place, String word, Capability capability, String no
             needs.add(
                 source instanceof AlertSource.Started
                     ? new Need(file.keyOf(AlertsForm.ALERTS), "rules", Capability.OWN_CONTAINERS)
-                    : new Need(file.keyOf(AlertsForm.ALERTS), "prometheus", Capability.RUNNING_CLUSTER)));
-    file.get(ScenarioForm.PROMISES) .ifPresent(promises -> {
+                    : new Need(
+                        file.keyOf(AlertsForm.ALERTS), "prometheus", Capability.RUNNING_CLUSTER)));
+    file.get(ScenarioForm.PROMISES)
+        .ifPresent(promises -> {
           for (Field<Check> key : ScenarioForm.EACH_PROMISE) {
             ofPromise(key.name()).forEach(capability -> add(needs, promises, key, capability));
             if (promises.get(key).orElse(null) instanceof ReadsDistributed(var by)

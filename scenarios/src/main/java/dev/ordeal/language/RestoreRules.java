@@ -1,17 +1,18 @@
 package dev.ordeal.language;
-import java.util.List;
+
 import dev.ordeal.checks.BackupRestores;
-import dev.ordeal.yaml.Suggestion;
-import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.yaml.Position;
 import dev.ordeal.checks.Check;
-import dev.ordeal.yaml.Field;
-import java.util.Set;
-import dev.ordeal.yaml.Problems;
-import java.util.TreeSet;
-import java.util.Optional;
+import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.promises.Capability;
+import dev.ordeal.yaml.Field;
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.Suggestion;
 import dev.ordeal.yaml.Values;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Checks that the steps of a scenario prepare what {@code backup-restores} restores. */
 final class RestoreRules {
@@ -26,7 +27,10 @@ final class RestoreRules {
       if (step.action() instanceof StepAction.RestorePoint(String name)) {
         names.add(name);
         if (!hasBackup) {
-          problems.add(step.position(), "there is no backup before this restore point", "add an earlier step `backup: {}`");
+          problems.add(
+              step.position(),
+              "there is no backup before this restore point",
+              "add an earlier step `backup: {}`");
         }
       }
     }
@@ -39,7 +43,11 @@ final class RestoreRules {
         }
         promise.points().stream()
             .filter(name -> !names.contains(name))
-            .forEach(name -> problems.add(place, "there is no step `restore-point: " + name + "`", Suggestion.hint(name, List.copyOf(names))));
+            .forEach(name ->
+                problems.add(
+                    place,
+                    "there is no step `restore-point: " + name + "`",
+                    Suggestion.hint(name, List.copyOf(names))));
       }
     }
   }

@@ -1,8 +1,8 @@
 package dev.ordeal.language;
-import dev.ordeal.environment.AlertSource;
 
 import dev.ordeal.checks.Check;
 import dev.ordeal.checks.Expected;
+import dev.ordeal.environment.AlertSource;
 import dev.ordeal.environment.HttpApplication;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
@@ -47,7 +47,9 @@ public record Scenario(
     Optional<String> incident,
     String basedOn,
     EnvironmentPlan plan,
-    WorkloadPlan workload, Optional<AlertSource> alerts, Duration warmUp,
+    WorkloadPlan workload,
+    Optional<AlertSource> alerts,
+    Duration warmUp,
     Duration offset,
     Duration settle,
     boolean skipsMissingTargets,
@@ -77,7 +79,9 @@ public record Scenario(
         about,
         incident,
         basedOn,
-        otherPlan, workload, alerts,
+        otherPlan,
+        workload,
+        alerts,
         warmUp,
         otherOffset,
         settle,
@@ -105,7 +109,10 @@ public record Scenario(
         title,
         about,
         incident,
-        basedOn, plan, workload, alerts,
+        basedOn,
+        plan,
+        workload,
+        alerts,
         warmUp,
         offset,
         settle,
@@ -133,7 +140,9 @@ public record Scenario(
             .anyMatch(action ->
                 action instanceof StepAction.Reconfigure
                     || action instanceof StepAction.RunCommand
-                    || action instanceof StepAction.RollingUpdate || action instanceof StepAction.TakeBackup || action instanceof StepAction.ReplaceAgent);
+                    || action instanceof StepAction.RollingUpdate
+                    || action instanceof StepAction.TakeBackup
+                    || action instanceof StepAction.ReplaceAgent);
   }
 
   /**

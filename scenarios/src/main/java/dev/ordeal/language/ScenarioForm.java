@@ -46,7 +46,10 @@ final class ScenarioForm {
   static final Field<Duration> STATEMENT_LIMIT =
       Field.optional("statement-limit", Scalars.DURATION, "How long a client waits for an answer.");
   static final Field<Duration> QUEUE_LIMIT =
-      Field.optional("queue-limit", Scalars.DURATION, "How long an operation waits for a free client before it fails.");
+      Field.optional(
+          "queue-limit",
+          Scalars.DURATION,
+          "How long an operation waits for a free client before it fails.");
   static final Field<WorkloadPlan.Reconnect> RECONNECT =
       Field.optional(
           "reconnect",
@@ -89,7 +92,9 @@ final class ScenarioForm {
           REGISTERS,
           REGISTER_KEYS,
           LONG_SESSIONS,
-          STATEMENT_LIMIT, QUEUE_LIMIT, RECONNECT,
+          STATEMENT_LIMIT,
+          QUEUE_LIMIT,
+          RECONNECT,
           BESIDE_NODES,
           IDLE_CLIENTS,
           IDLE_INTERVAL,
@@ -182,10 +187,7 @@ final class ScenarioForm {
           Shapes.partlyListOf("sensors", ActionSyntax.LOCATED_SENSOR_OFF),
           "Sensors that are off during the whole run.");
   static final Field<List<Step>> STEPS =
-      Field.required(
-          "steps",
-          new StepList(),
-          "Faults, operations and conditions, in order.");
+      Field.required("steps", new StepList(), "Faults, operations and conditions, in order.");
   static final List<Field<Check>> EACH_PROMISE =
       Promises.ALL.stream().map(PromiseType::field).toList();
   static final Field<Values> PROMISES =
@@ -211,7 +213,10 @@ final class ScenarioForm {
           ABOUT,
           INCIDENT,
           ENVIRONMENT,
-          NEEDS, WORKLOAD, AlertsForm.ALERTS, FIRST_LEADER,
+          NEEDS,
+          WORKLOAD,
+          AlertsForm.ALERTS,
+          FIRST_LEADER,
           WARM_UP,
           OFFSET,
           SETTLE,

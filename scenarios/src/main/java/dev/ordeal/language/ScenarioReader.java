@@ -215,7 +215,9 @@ public final class ScenarioReader {
         values.get(INCIDENT),
         basedOn(values.need(ENVIRONMENT)),
         skews ? needed.withSkewableClocks() : needed,
-        workload, values.get(AlertsForm.ALERTS), values.get(WARM_UP, Duration.ofSeconds(3)),
+        workload,
+        values.get(AlertsForm.ALERTS),
+        values.get(WARM_UP, Duration.ofSeconds(3)),
         values.get(OFFSET, true) ? plan.agent().loopWait() : Duration.ZERO,
         values.get(SETTLE, Duration.ofSeconds(60)),
         values.get(MISSING_TARGET, false),
@@ -251,7 +253,8 @@ public final class ScenarioReader {
                         WorkloadPlan.IdleClients.USUAL_LOGIN_LIMIT))),
         values.get(ScenarioForm.APPLICATION),
         values.get(ScenarioForm.BACKGROUND, List.of()),
-        values.get(ScenarioForm.CONSUMER), values.get(ScenarioForm.QUEUE_LIMIT, WorkloadPlan.USUAL_QUEUE_LIMIT));
+        values.get(ScenarioForm.CONSUMER),
+        values.get(ScenarioForm.QUEUE_LIMIT, WorkloadPlan.USUAL_QUEUE_LIMIT));
   }
 
   private static List<Check> promises(Values values, EnvironmentPlan plan, List<Need> needs) {

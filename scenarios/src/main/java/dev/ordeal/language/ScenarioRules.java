@@ -59,8 +59,10 @@ final class ScenarioRules {
     file.get(EXPECTED, new TreeMap<>())
         .forEach((agent, expectation) -> expected(file, agent, expectation, problems));
     AlertsForm.check(file, problems);
- if (plan.isPresent()) {
- if (steps.size() == WrittenStep.all(file).size()) { RestoreRules.check(file, steps, plan.get(), problems); }
+    if (plan.isPresent()) {
+      if (steps.size() == WrittenStep.all(file).size()) {
+        RestoreRules.check(file, steps, plan.get(), problems);
+      }
       sessions(file, plan.get(), problems);
       firstLeader(file, plan.get(), problems);
       ApplicationForm.check(file, problems);

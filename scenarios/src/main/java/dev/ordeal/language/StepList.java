@@ -1,26 +1,32 @@
 package dev.ordeal.language;
-import java.util.List;
-import java.util.SequencedMap;
-import java.util.ArrayList;
-import dev.ordeal.yaml.LocatedNode;
+
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
-import dev.ordeal.yaml.Scalars;
-import dev.ordeal.yaml.Shapes;
+import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Problems;
-import java.util.Optional;
+import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
+import dev.ordeal.yaml.Shapes;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
 
 /** Reads a list of steps, in which each {@code repeat} stands for its steps that many times. */
 final class StepList implements Shape<List<Step>> {
   private static final int MOST_STEPS = 10_000;
 
-  private static final Field<Integer> REPEAT = Field.required("repeat", Scalars.count(1, 1000), "How often `steps` are run.");
+  private static final Field<Integer> REPEAT =
+      Field.required("repeat", Scalars.count(1, 1000), "How often `steps` are run.");
   private static final Field<LocatedNode> STEPS =
       Field.required(
           "steps",
-          Shapes.listOf("steps", Shape.<LocatedNode>of(() -> Shape.schema("$ref", "#/properties/steps/items"), (node, _) -> Optional.of(node)))
+          Shapes.listOf(
+                  "steps",
+                  Shape.<LocatedNode>of(
+                      () -> Shape.schema("$ref", "#/properties/steps/items"),
+                      (node, _) -> Optional.of(node)))
               .located()
               .map(list -> new LocatedNode.Sequence(list.position(), list.value())),
           "The steps to repeat.");
@@ -53,7 +59,10 @@ final class StepList implements Shape<List<Step>> {
           .ifPresent(group -> {
             List<LocatedNode> once = unrolled((LocatedNode.Sequence) group.need(STEPS), problems);
             if (all.size() + once.size() * group.need(REPEAT) > MOST_STEPS) {
-              problems.add(group.positionOf(REPEAT), "this makes more than " + MOST_STEPS + " steps", "repeat less often, or use `ordeal soak`");
+              problems.add(
+                  group.positionOf(REPEAT),
+                  "this makes more than " + MOST_STEPS + " steps",
+                  "repeat less often, or use `ordeal soak`");
             } else {
               Collections.nCopies(group.need(REPEAT), once).forEach(all::addAll);
             }

@@ -37,7 +37,8 @@ public final class StepReader {
     if (root.isPresent() && isForScenarios(root.get())) {
       problems.add(
           root.get().position(),
-          "steps that wait, expect, blind a sensor or prepare a restore can be used only in a scenario file",
+          "steps that wait, expect, blind a sensor or prepare a restore can be used only in a"
+              + " scenario file",
           "use a fault, an operation, start, resume or heal");
       return Optional.empty();
     }
@@ -64,7 +65,12 @@ public final class StepReader {
     return STEP.read(node, new Problems())
         .filter(step ->
             switch (step.action()) {
-              case StepAction.Wait _, StepAction.Expect _, StepAction.TakeBackup _, StepAction.RestorePoint _, StepAction.DisableSensor _ -> true;
+              case StepAction.Wait _,
+                  StepAction.Expect _,
+                  StepAction.TakeBackup _,
+                  StepAction.RestorePoint _,
+                  StepAction.DisableSensor _ ->
+                  true;
               default -> false;
             })
         .isPresent();

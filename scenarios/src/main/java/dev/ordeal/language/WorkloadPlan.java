@@ -35,10 +35,10 @@ public record WorkloadPlan(
     Optional<IdleClients> idle,
     Optional<ApplicationLoad> application,
     List<BackgroundJob> background,
-    Optional<ConsumerPlan> consumer, Duration queueLimit) {
+    Optional<ConsumerPlan> consumer,
+    Duration queueLimit) {
   /** Enough for a late wake-up, which hands out many operations at once. */
   public static final Duration USUAL_QUEUE_LIMIT = Duration.ofMillis(100);
-
 
   public WorkloadPlan {
     background = List.copyOf(background);

@@ -1,8 +1,8 @@
 package dev.ordeal.language;
-import dev.ordeal.yaml.Problems;
 
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Values;
 import java.util.List;
 import java.util.Optional;

@@ -7,17 +7,16 @@ import java.util.Optional;
 
 /**
  * Hands each due operation to an idle client of its pool. Without an idle client the operation
- * waits for a while; then it is recorded as not sent. Used
- * by one task.
+ * waits for a while; then it is recorded as not sent. Used by one task.
  */
 final class OperationStream implements OpenLoop.Receiver {
-  
+
   private final ClientPool pool;
   private final OperationLog log;
   private final String path;
   private final Source source;
   private final long endOfStartUpNs;
- private final long waitLimitNs;
+  private final long waitLimitNs;
   private final Deque<DueOperation> waiting = new ArrayDeque<>();
 
   /** Creates the operation that is due. */
@@ -28,8 +27,14 @@ final class OperationStream implements OpenLoop.Receiver {
   /**
    * @param startUp for how long from now no operation is given up
    */
-  OperationStream(ClientPool pool, OperationLog log, String path, Source source, Duration startUp, Duration waitLimit) {
- this.waitLimitNs = waitLimit.toNanos();
+  OperationStream(
+      ClientPool pool,
+      OperationLog log,
+      String path,
+      Source source,
+      Duration startUp,
+      Duration waitLimit) {
+    this.waitLimitNs = waitLimit.toNanos();
     this.endOfStartUpNs = log.nowNs() + startUp.toNanos();
     this.pool = pool;
     this.log = log;

@@ -40,7 +40,7 @@ final class SlotConsumer {
   private Lsn emptied = new Lsn(0);
 
   private boolean wasEmptied;
- private boolean stopped;
+  private boolean stopped;
   private volatile boolean hasRead;
 
   SlotConsumer(World world, Recorder recorder, Sessions sessions, ConsumerPlan plan) {
@@ -97,7 +97,7 @@ final class SlotConsumer {
         .ifPresent(position -> {
           emptied = position;
           received.clear();
- wasEmptied = true;
+          wasEmptied = true;
         });
     return batch.end().filter(end -> end.compareTo(emptied) < 0).isPresent()
         ? List.of()
@@ -111,7 +111,9 @@ final class SlotConsumer {
     if (!stopped && (wasEmptied || !appends.isEmpty())) {
       recorder.record(
           new Event.ChangesArrived(
-              recorder.nowNs(), plan.slot(), wasEmptied,
+              recorder.nowNs(),
+              plan.slot(),
+              wasEmptied,
               appends.stream().map(ChangeStream.Append::writer).toList(),
               appends.stream().map(ChangeStream.Append::number).toList()));
       wasEmptied = false;

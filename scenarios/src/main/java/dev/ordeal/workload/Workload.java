@@ -1,6 +1,4 @@
 package dev.ordeal.workload;
-import java.util.function.Consumer;
-import java.util.function.BooleanSupplier;
 
 import static dev.ordeal.evidence.OperationKind.APPEND;
 import static dev.ordeal.evidence.OperationKind.READ_LATEST;
@@ -24,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Starts and stops all clients of a run, which put the scenario's load on the cluster. Operations
@@ -325,7 +325,8 @@ public final class Workload {
             log,
             entry.path(),
             source,
-            sessions.areShared() ? SHARED_START_UP : Duration.ZERO, plan.queueLimit());
+            sessions.areShared() ? SHARED_START_UP : Duration.ZERO,
+            plan.queueLimit());
     var loop = new OpenLoop(world, recorder, perSecond, phase, stream);
     loops.add(loop);
     loopTasks.add(group.spawnDedicated(name, loop::run));

@@ -54,7 +54,8 @@ record ScheduleSlip(int perSecond, Duration time, Histogram late, long notSent, 
             Optional.empty(),
             Optional.empty(),
             List.of(),
-            Optional.empty(), WorkloadPlan.USUAL_QUEUE_LIMIT);
+            Optional.empty(),
+            WorkloadPlan.USUAL_QUEUE_LIMIT);
     var workload = new Workload(world, counter, environment.sessions(), plan);
     try (var _ = new OpenSensors(environment, world)) {
       workload.start(List.of());

@@ -45,7 +45,9 @@ public record LibraryRun(String file, String store, String agent) {
           "canaries/two-writers.yaml",
           "busy/blackout.yaml",
           "busy/replica-is-tagged-before-a-failover.yaml",
-          "busy/primary-loses-power-while-busy.yaml", "maintenance/rolling-update.yaml", "maintenance/switchovers-without-errors.yaml");
+          "busy/primary-loses-power-while-busy.yaml",
+          "maintenance/rolling-update.yaml",
+          "maintenance/switchovers-without-errors.yaml");
 
   /**
    * They need `change-address`, or have a lease shorter than Consul's elections; the folder {@code
@@ -123,7 +125,8 @@ public record LibraryRun(String file, String store, String agent) {
   private boolean suitsStore() {
     return switch (folder()) {
       case "consul" -> store.equals("consul");
-      case "fast-failover", "health", "maintenance", "backups", "streams", "alerts" -> store.equals(ETCD);
+      case "fast-failover", "health", "maintenance", "backups", "streams", "alerts" ->
+          store.equals(ETCD);
       case "busy" -> store.equals(ETCD) || file.contains("blackout");
       case "commands" -> store.equals(ETCD) || file.contains("volume");
       case "production" -> store.equals(ETCD) || file.matches(".*/(secured|account|certificate).*");

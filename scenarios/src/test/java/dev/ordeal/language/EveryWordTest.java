@@ -30,8 +30,8 @@ class EveryWordTest {
   private static final Path KUBERNETES = RESOURCES.resolve("every-word-kubernetes.yaml");
   private static final Path PODS = RESOURCES.resolve("every-word-pods.yaml");
   private static final Path MAINTENANCE = RESOURCES.resolve("every-word-maintenance.yaml");
- private static final Path DRILL = RESOURCES.resolve("every-word-drill.yaml");
- private static final Path DIRECT = RESOURCES.resolve("every-word-direct.yaml");
+  private static final Path DRILL = RESOURCES.resolve("every-word-drill.yaml");
+  private static final Path DIRECT = RESOURCES.resolve("every-word-direct.yaml");
 
   /** Each kind of store has timers of its own. */
   private static final Path ZOOKEEPER = RESOURCES.resolve("every-word-zookeeper.yaml");
@@ -47,8 +47,8 @@ class EveryWordTest {
     assertThat(ScenarioReader.read(SCENARIO, problems)).isPresent();
     assertThat(ScenarioReader.read(IDLE, problems)).isPresent();
     assertThat(ScenarioReader.read(PODS, problems)).isPresent();
-assertThat(ScenarioReader.read(MAINTENANCE, problems)).isPresent();
-assertThat(ScenarioReader.read(DRILL, problems)).isPresent();
+    assertThat(ScenarioReader.read(MAINTENANCE, problems)).isPresent();
+    assertThat(ScenarioReader.read(DRILL, problems)).isPresent();
     assertThat(problems.inOrder()).isEmpty();
   }
 
@@ -78,7 +78,9 @@ assertThat(ScenarioReader.read(DRILL, problems)).isPresent();
     var besideAddress =
         tables(RESOURCES.resolve("every-word-address.yaml"), ScenarioReader.schema()).missing();
     assertThat(tables.missing())
-        .filteredOn(besideAddress::contains).filteredOn(tables(MAINTENANCE, ScenarioReader.schema()).missing()::contains).filteredOn(tables(DRILL, ScenarioReader.schema()).missing()::contains)
+        .filteredOn(besideAddress::contains)
+        .filteredOn(tables(MAINTENANCE, ScenarioReader.schema()).missing()::contains)
+        .filteredOn(tables(DRILL, ScenarioReader.schema()).missing()::contains)
         .filteredOn(tables(PODS, ScenarioReader.schema()).missing()::contains)
         .doesNotContainAnyElementsOf(tables(IDLE, ScenarioReader.schema()).missing());
     assertThat(tables.size()).isGreaterThan(40);

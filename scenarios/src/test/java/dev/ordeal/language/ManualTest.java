@@ -78,8 +78,10 @@ class ManualTest {
 
   /** What every promise needs to see something. */
   private static final String ALL_CLIENTS =
-      "workload: { writes: 100/s, reads: 50/s, registers: 20/s, long-sessions: 3, idle-clients: 9"
-          + ", application: { rate: 9/s }, consumer: { slot: feed } }\n" + "alerts: { rules: rules.yml }\nsteps: [backup: {}, restore-point: before, kill: leader]\n"
+      "workload: { writes: 100/s, reads: 50/s, registers: 20/s, long-sessions: 3, idle-clients: 9,"
+          + " application: { rate: 9/s }, consumer: { slot: feed } }\n"
+          + "alerts: { rules: rules.yml }\n"
+          + "steps: [backup: {}, restore-point: before, kill: leader]\n"
           + SECURED;
 
   @TestFactory
@@ -99,7 +101,12 @@ class ManualTest {
             STORES,
             PRODUCTION,
             BUSY,
-            KUBERNETES, MAINTENANCE, BACKUPS, STREAMS, ALERTS, APPLICATIONS)) {
+            KUBERNETES,
+            MAINTENANCE,
+            BACKUPS,
+            STREAMS,
+            ALERTS,
+            APPLICATIONS)) {
       String text = Files.readString(page);
       List<MatchResult> examples = EXAMPLE.matcher(text).results().toList();
       assertThat(examples).isNotEmpty();
@@ -172,7 +179,18 @@ class ManualTest {
     }
     Set<String> missing = missing(schema, SCENARIOS);
     for (Path page :
-        List.of(WORKLOAD, STEPS, FAULTS, PROMISES, APPLICABILITY, APPLICATIONS, BUSY, MAINTENANCE, BACKUPS, STREAMS, ALERTS)) {
+        List.of(
+            WORKLOAD,
+            STEPS,
+            FAULTS,
+            PROMISES,
+            APPLICABILITY,
+            APPLICATIONS,
+            BUSY,
+            MAINTENANCE,
+            BACKUPS,
+            STREAMS,
+            ALERTS)) {
       missing.retainAll(missing(schema, page));
     }
     assertThat(missing).isEmpty();
@@ -186,8 +204,8 @@ class ManualTest {
     missing.retainAll(missing(EnvironmentReader.schema(), STORES));
     missing.retainAll(missing(EnvironmentReader.schema(), PRODUCTION));
     missing.retainAll(missing(EnvironmentReader.schema(), BUSY));
-missing.retainAll(missing(EnvironmentReader.schema(), MAINTENANCE));
-missing.retainAll(missing(EnvironmentReader.schema(), BACKUPS));
+    missing.retainAll(missing(EnvironmentReader.schema(), MAINTENANCE));
+    missing.retainAll(missing(EnvironmentReader.schema(), BACKUPS));
     missing.retainAll(missing(EnvironmentReader.schema(), DRILLS));
     missing.retainAll(missing(EnvironmentReader.schema(), KUBERNETES));
     assertThat(missing).isEmpty();
@@ -207,7 +225,8 @@ missing.retainAll(missing(EnvironmentReader.schema(), BACKUPS));
           EnvironmentLibrary.beside(EveryWordTest.RESOURCES),
           problems);
     } else {
-      ScenarioReader.read(inRunFolder(), completed(example), EnvironmentLibrary.shipped(), problems);
+      ScenarioReader.read(
+          inRunFolder(), completed(example), EnvironmentLibrary.shipped(), problems);
     }
     return problems.inOrder().stream().map(Problem::message).toList();
   }

@@ -45,7 +45,8 @@ class IdleClientsTest {
             Optional.of(idle),
             Optional.empty(),
             List.of(),
-            Optional.empty(), WorkloadPlan.USUAL_QUEUE_LIMIT);
+            Optional.empty(),
+            WorkloadPlan.USUAL_QUEUE_LIMIT);
     SimulatedWorld.run(
         7,
         SimulationLimits.USUAL,

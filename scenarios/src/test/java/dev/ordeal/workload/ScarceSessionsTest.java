@@ -37,7 +37,8 @@ class ScarceSessionsTest {
           Optional.empty(),
           Optional.empty(),
           List.of(),
-          Optional.empty(), WorkloadPlan.USUAL_QUEUE_LIMIT);
+          Optional.empty(),
+          WorkloadPlan.USUAL_QUEUE_LIMIT);
 
   private record SlowLogins(
       World world, MemoryDatabase database, boolean areScarce, boolean areLoginsExpensive)

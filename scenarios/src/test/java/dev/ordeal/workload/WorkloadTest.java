@@ -77,7 +77,8 @@ class WorkloadTest {
         Optional.empty(),
         Optional.empty(),
         List.of(),
-        Optional.empty(), WorkloadPlan.USUAL_QUEUE_LIMIT);
+        Optional.empty(),
+        WorkloadPlan.USUAL_QUEUE_LIMIT);
   }
 
   @Test
@@ -167,7 +168,8 @@ class WorkloadTest {
               Optional.empty(),
               Optional.empty(),
               List.of(),
-              Optional.empty(), WorkloadPlan.USUAL_QUEUE_LIMIT);
+              Optional.empty(),
+              WorkloadPlan.USUAL_QUEUE_LIMIT);
       var workload = new Workload(load.world(), load.recorder(), load.database(), plan);
       workload.start(List.of(new NodeName("node1")));
       load.advance(1_000);
@@ -343,7 +345,8 @@ class WorkloadTest {
               Optional.empty(),
               Optional.empty(),
               List.of(),
-              Optional.empty(), WorkloadPlan.USUAL_QUEUE_LIMIT);
+              Optional.empty(),
+              WorkloadPlan.USUAL_QUEUE_LIMIT);
       Workload workload = load.start(clients);
       load.advance(2000);
       load.database().setMode(Mode.REFUSING);

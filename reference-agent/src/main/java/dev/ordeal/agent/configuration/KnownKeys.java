@@ -76,8 +76,10 @@ record KnownKeys(List<String> names, Map<String, KnownKeys> inner, boolean free)
               "bootstrap", of("method initdb pg_hba post_bootstrap post_init").with("dcs", DYNAMIC))
           .with("postgresql", POSTGRESQL)
           .with("watchdog", of("mode device safety_margin driver"))
-          .with("pgbouncer", of("hosts route drain_timeout pause_timeout").with("authentication", USER))
- .with("tags", FREE);
+          .with(
+              "pgbouncer",
+              of("hosts route drain_timeout pause_timeout").with("authentication", USER))
+          .with("tags", FREE);
 
   KnownKeys {
     names = List.copyOf(names);

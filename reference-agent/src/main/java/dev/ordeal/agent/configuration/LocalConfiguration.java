@@ -30,7 +30,9 @@ public record LocalConfiguration(
     Optional<String> dcsWarning,
     Optional<BootstrapSection> bootstrap,
     PostgresqlSection postgresql,
-    WatchdogSection watchdog, Optional<PgBouncerSection> pgbouncer, Tags tags,
+    WatchdogSection watchdog,
+    Optional<PgBouncerSection> pgbouncer,
+    Tags tags,
     Map<String, Object> postgresqlAsWritten) {
 
   public LocalConfiguration {
@@ -50,7 +52,10 @@ public record LocalConfiguration(
         dcsWarning,
         bootstrap,
         postgresql,
-        watchdog, pgbouncer, tags, section);
+        watchdog,
+        pgbouncer,
+        tags,
+        section);
   }
 
   /** Empty, with the problems noted, if any part is invalid. */
@@ -68,7 +73,7 @@ public record LocalConfiguration(
             : Optional.empty();
     WatchdogSection watchdog = WatchdogSection.of(root.section("watchdog"));
     Optional<PgBouncerSection> pgbouncer = PgBouncerSection.of(root.section("pgbouncer"));
- Tags tags = new Tags(root.section("tags").values());
+    Tags tags = new Tags(root.section("tags").values());
     if (scope.isEmpty()
         || name.isEmpty()
         || restApi.isEmpty()
@@ -88,7 +93,10 @@ public record LocalConfiguration(
             DcsSections.warning(root),
             bootstrap,
             postgresql.get(),
-            watchdog, pgbouncer, tags, root.section("postgresql").values()));
+            watchdog,
+            pgbouncer,
+            tags,
+            root.section("postgresql").values()));
   }
 
   private static String namespace(String text) {

@@ -1,10 +1,11 @@
 package dev.ordeal.agent.configuration;
-import java.util.List;
+
 import dev.ordeal.agent.configuration.values.HostAndPort;
+import dev.ordeal.agent.configuration.values.Section;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.time.Duration;
-import dev.ordeal.agent.configuration.values.Section;
 
 /**
  * Section {@code pgbouncer}: the poolers that are paused during a switchover.
@@ -15,7 +16,12 @@ import dev.ordeal.agent.configuration.values.Section;
  * @param drainTimeout how long open transactions may delay the switchover
  * @param pauseTimeout after which they are resumed even without a primary
  */
-public record PgBouncerSection(List<HostAndPort> hosts, HostAndPort route, ServerUser user, Duration drainTimeout, Duration pauseTimeout) {
+public record PgBouncerSection(
+    List<HostAndPort> hosts,
+    HostAndPort route,
+    ServerUser user,
+    Duration drainTimeout,
+    Duration pauseTimeout) {
   private static final int PORT = 6432;
   private static final Duration LEAST_TIME = Duration.ofMillis(100);
 
@@ -27,8 +33,13 @@ public record PgBouncerSection(List<HostAndPort> hosts, HostAndPort route, Serve
     if (section.isEmpty()) {
       return Optional.empty();
     }
-    List<String> written = section.texts("hosts").stream().flatMap(text -> Stream.of(text.split(",", -1))).map(String::strip).toList();
-    List<HostAndPort> hosts = written.stream().flatMap(text -> HostAndPort.parse(text, PORT).stream()).toList();
+    List<String> written =
+        section.texts("hosts").stream()
+            .flatMap(text -> Stream.of(text.split(",", -1)))
+            .map(String::strip)
+            .toList();
+    List<HostAndPort> hosts =
+        written.stream().flatMap(text -> HostAndPort.parse(text, PORT).stream()).toList();
     if (written.isEmpty()) {
       section.missing("hosts", "list the addresses of the poolers");
     } else if (hosts.size() < written.size()) {
@@ -47,6 +58,8 @@ public record PgBouncerSection(List<HostAndPort> hosts, HostAndPort route, Serve
     } else if (pause.compareTo(drain) <= 0) {
       section.wrong("pause_timeout", "expected more seconds than drain_timeout");
     }
-    return section.address("route", 5432).map(route -> new PgBouncerSection(hosts, route, user, drain, pause));
+    return section
+        .address("route", 5432)
+        .map(route -> new PgBouncerSection(hosts, route, user, drain, pause));
   }
 }

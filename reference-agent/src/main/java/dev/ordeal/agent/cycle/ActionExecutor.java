@@ -40,7 +40,7 @@ final class ActionExecutor {
   private final PendingRequests pending;
   private final Mailbox<WakeReason> wakes;
   private final ServerJobs work;
- private final PoolerPause poolers;
+  private final PoolerPause poolers;
   private final Bootstrap bootstrap;
   private final DerivedKeys keys;
   private final Voting voting;
@@ -52,8 +52,9 @@ final class ActionExecutor {
       JobRunner jobs,
       PendingRequests pending,
       Mailbox<WakeReason> wakes,
-      ServerJobs work, PoolerPause poolers) {
- this.poolers = poolers;
+      ServerJobs work,
+      PoolerPause poolers) {
+    this.poolers = poolers;
     this.parts = parts;
     this.agentState = agentState;
     this.cycle = agentState.channel();
@@ -241,7 +242,9 @@ final class ActionExecutor {
                     .run(
                         seen,
                         candidates,
-                        stopLimit(seen), poolers, handingOver,
+                        stopLimit(seen),
+                        poolers,
+                        handingOver,
                         () ->
                             whileCurrent(
                                 handingOver, () -> rewriteKeyAndGuard(me) && isBeforeFence())));

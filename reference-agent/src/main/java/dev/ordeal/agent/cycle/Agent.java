@@ -1,5 +1,4 @@
 package dev.ordeal.agent.cycle;
-import dev.ordeal.agent.policy.model.LeaderKey;
 
 import dev.ordeal.agent.policy.CyclePace;
 import dev.ordeal.agent.policy.election.Precedence;
@@ -9,6 +8,7 @@ import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.DynamicSettings.Timing;
 import dev.ordeal.agent.policy.model.Job;
+import dev.ordeal.agent.policy.model.LeaderKey;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.Observation;
 import dev.ordeal.agent.policy.rules.HaPolicy;
@@ -54,7 +54,7 @@ public final class Agent {
   private final LogicalSlotTask logicalSlots;
   private final LeaderProbe leaderProbe;
   private final IsolationWatch isolation;
- private final PoolerPause poolerPause;
+  private final PoolerPause poolerPause;
   private final ConfigurationUpkeep configuration;
 
   private volatile DynamicSettings settings = DynamicSettings.DEFAULTS;
@@ -125,7 +125,8 @@ public final class Agent {
             channel,
             new ServerJobs.RoleListener(requests::steppingDown, this::demoted, requests::primary));
     this.poolerPause = new PoolerPause(world, poolers, group, parts.log());
- this.actor = new ActionExecutor(parts, agentState, keeper, jobs, pending, wakes, work, poolerPause);
+    this.actor =
+        new ActionExecutor(parts, agentState, keeper, jobs, pending, wakes, work, poolerPause);
   }
 
   /** The requests that the REST API can make. */

@@ -75,7 +75,10 @@ final class Handover {
   void run(
       Observation seen,
       List<String> candidates,
-      Duration stopLimit, PoolerPause poolers, JobRunner.RunningJob work, BooleanSupplier mayLead) {
+      Duration stopLimit,
+      PoolerPause poolers,
+      JobRunner.RunningJob work,
+      BooleanSupplier mayLead) {
     Postgres postgres = parts.postgres();
     try {
       postgres.checkpoint();
@@ -107,7 +110,14 @@ final class Handover {
   /**
    * @param keyPassed is run when this node no longer has the key
    */
-  private void stepDown(Observation seen, StoreView store, List<String> candidates, Duration stopLimit, JobRunner.RunningJob work, BooleanSupplier mayLead, Runnable keyPassed) {
+  private void stepDown(
+      Observation seen,
+      StoreView store,
+      List<String> candidates,
+      Duration stopLimit,
+      JobRunner.RunningJob work,
+      BooleanSupplier mayLead,
+      Runnable keyPassed) {
     Postgres postgres = parts.postgres();
     work.changeKind(Job.Kind.DEMOTE);
     listener.steppingDown().run();

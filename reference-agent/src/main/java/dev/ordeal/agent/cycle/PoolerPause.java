@@ -1,12 +1,13 @@
 package dev.ordeal.agent.cycle;
-import java.util.concurrent.atomic.AtomicLong;
+
 import dev.ordeal.agent.policy.model.ManualFailover;
-import java.time.Duration;
-import dev.ordeal.world.Moment;
 import dev.ordeal.world.Mailbox;
-import dev.ordeal.world.World;
+import dev.ordeal.world.Moment;
 import dev.ordeal.world.TaskGroup;
+import dev.ordeal.world.World;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Pauses the poolers for a switchover, and resumes them when their route leads to a primary again.
@@ -86,9 +87,11 @@ final class PoolerPause {
       return;
     }
     Optional<Long> revision = due.map(ManualFailover::revision);
-    Optional<Request> earlier = request.filter(each -> !revision.equals(Optional.of(each.revision)));
+    Optional<Request> earlier =
+        request.filter(each -> !revision.equals(Optional.of(each.revision)));
     if (earlier.isPresent() || request.isEmpty()) {
-      request = due.map(each -> new Request(each.revision(), each.leader().or(() -> leader), false));
+      request =
+          due.map(each -> new Request(each.revision(), each.leader().or(() -> leader), false));
       if (request.isPresent()) {
         generation.incrementAndGet();
       } else if (earlier.filter(each -> !each.isHandled).isPresent()) {
@@ -123,7 +126,9 @@ final class PoolerPause {
     int inARow = 0;
     while (inARow < SESSIONS_IN_A_ROW && generation.get() == own) {
       if (!world.monotonic().isBefore(deadline)) {
-        log.warning("pgbouncer.route leads to no primary after pgbouncer.pause_timeout; resuming the poolers anyway");
+        log.warning(
+            "pgbouncer.route leads to no primary after pgbouncer.pause_timeout; resuming the"
+                + " poolers anyway");
         break;
       }
       inARow = poolers.leadToPrimary() ? inARow + 1 : 0;

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
-import java.util.Optional;
+
 import java.time.Duration;
+import java.util.Optional;
 
 /** The connection poolers in front of the cluster, which can hold back their clients' requests. */
 public interface Poolers {

@@ -1,5 +1,4 @@
 package dev.ordeal.agent.main;
-import dev.ordeal.agent.postgres.connection.PgBouncerConsoles;
 
 import dev.ordeal.agent.configuration.BadConfiguration;
 import dev.ordeal.agent.configuration.BootstrapSection;
@@ -22,6 +21,7 @@ import dev.ordeal.agent.peers.RestPeers;
 import dev.ordeal.agent.policy.rules.HaPolicy;
 import dev.ordeal.agent.policy.rules.NameInUse;
 import dev.ordeal.agent.postgres.PostgresServer;
+import dev.ordeal.agent.postgres.connection.PgBouncerConsoles;
 import dev.ordeal.agent.postgres.local.LocalServer;
 import dev.ordeal.agent.postgres.process.InstalledServer;
 import dev.ordeal.agent.postgres.process.ServerSettings;
@@ -180,7 +180,10 @@ public final class Program {
                 log,
                 reloading::reload,
                 exit -> end(code, exit, ended)),
- Optional.of(new PgBouncerConsoles(() -> reloading.configuration().pgbouncer(), settings, group, log)), group);
+            Optional.of(
+                new PgBouncerConsoles(
+                    () -> reloading.configuration().pgbouncer(), settings, group, log)),
+            group);
     if (agent.isNameTaken()) {
       log.critical(NameInUse.refusal(identity.name()));
       exit(1);

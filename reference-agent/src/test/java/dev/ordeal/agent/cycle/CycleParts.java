@@ -1,5 +1,4 @@
 package dev.ordeal.agent.cycle;
-import java.util.Optional;
 
 import dev.ordeal.agent.policy.model.Decision;
 import dev.ordeal.agent.policy.model.DynamicSettings;
@@ -8,6 +7,7 @@ import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.TaskGroup;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The components that carry out a decision, for tests; the lease is renewed. */
 record CycleParts(AgentState agentState, JobRunner jobs, Observer observer, ActionExecutor actor) {
@@ -29,7 +29,15 @@ record CycleParts(AgentState agentState, JobRunner jobs, Observer observer, Acti
         agentState,
         jobs,
         new Observer(parts, agentState, keeper, jobs, pending, group, _ -> LeaderContact.NONE),
-        new ActionExecutor(parts, agentState, keeper, jobs, pending, wakes, work, new PoolerPause(parts.world(), Optional.empty(), group, parts.log())));
+        new ActionExecutor(
+            parts,
+            agentState,
+            keeper,
+            jobs,
+            pending,
+            wakes,
+            work,
+            new PoolerPause(parts.world(), Optional.empty(), group, parts.log())));
   }
 
   /** Observes and carries out {@code decision}; returns whether it took the key. */

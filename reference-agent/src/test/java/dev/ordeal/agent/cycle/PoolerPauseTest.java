@@ -1,15 +1,17 @@
 package dev.ordeal.agent.cycle;
-import org.junit.jupiter.api.Test;
-import dev.ordeal.world.SimulatedWorld;
-import java.util.Optional;
-import dev.ordeal.agent.policy.model.ManualFailover;
-import dev.ordeal.world.SimulationLimits;
-import java.util.function.BiConsumer;
-import dev.ordeal.world.TaskGroup;
-import java.time.Duration;
-import java.util.function.IntPredicate;
-import java.lang.reflect.Proxy;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.agent.policy.model.ManualFailover;
+import dev.ordeal.world.SimulatedWorld;
+import dev.ordeal.world.SimulationLimits;
+import dev.ordeal.world.TaskGroup;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Test;
 
 class PoolerPauseTest {
   private static final Duration LONGEST = Duration.ofSeconds(30);
@@ -51,7 +53,11 @@ class PoolerPauseTest {
         world -> {
           TaskGroup group = world.group("agent");
           var log =
-              (AgentMessages) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {AgentMessages.class}, (_, _, _) -> "");
+              (AgentMessages)
+                  Proxy.newProxyInstance(
+                      getClass().getClassLoader(),
+                      new Class<?>[] {AgentMessages.class},
+                      (_, _, _) -> "");
           story.accept(
               new PoolerPause(world, Optional.of(console), group, log),
               seconds -> {

@@ -25,8 +25,8 @@ record BarStyle(String legend, Color colour, Color textColour) {
       case CLOSED -> onLight("refuses connections", 0xF3C6B8);
       case CHANGING -> onLight("changes too often to draw", 0xA9A9A9);
       case PENDING -> onLight("alert pending", 0xF7E3A1);
- case FIRING -> onDark("alert firing", 0xA85400);
- case SILENT -> onLight("no answer", 0xC9C9C9);
+      case FIRING -> onDark("alert firing", 0xA85400);
+      case SILENT -> onLight("no answer", 0xC9C9C9);
     };
   }
 

@@ -1,6 +1,6 @@
 package dev.ordeal.pages.run;
-import dev.ordeal.analysis.AlertSpan;
 
+import dev.ordeal.analysis.AlertSpan;
 import dev.ordeal.analysis.FaultSpan;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.WriteSpan;
@@ -90,7 +90,8 @@ final class Lanes {
   /** The first row that is free at {@code from}, or a new one. */
   private static List<Stretch> rowFor(List<List<Stretch>> rows, double from, double spacing) {
     return rows.stream()
-        .filter(row -> row.isEmpty() || (row.getLast().to() <= from && row.getLast().from() + spacing <= from))
+        .filter(row ->
+            row.isEmpty() || (row.getLast().to() <= from && row.getLast().from() + spacing <= from))
         .findFirst()
         .orElseGet(() -> {
           rows.add(new ArrayList<>());

@@ -1,5 +1,4 @@
 package dev.ordeal.pages.run;
-import dev.ordeal.world.DurationText;
 
 import dev.ordeal.analysis.FaultMarkText;
 import dev.ordeal.analysis.Run;
@@ -9,6 +8,7 @@ import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.KubernetesChange.Aspect;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.evidence.OperationKind;
+import dev.ordeal.world.DurationText;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,14 +103,32 @@ final class NotableEvents {
           when change.aspect() == Aspect.EVENT || change.aspect() == Aspect.LEADER ->
           of(event, "kubernetes", change.object() + ": " + change.words());
       case Event.BackupTaken backup ->
-          of(event, backup.node(), "backup %s taken in %s".formatted(backup.label(), DurationText.of(backup.atNs() - backup.startedNs())));
+          of(
+              event,
+              backup.node(),
+              "backup %s taken in %s"
+                  .formatted(backup.label(), DurationText.of(backup.atNs() - backup.startedNs())));
       case Event.RestoreEnded restore ->
-          of(event, "run",
-              "restore to %s %s".formatted(
-                  restore.point().orElse("the end of the archive"),
-                  restore.failure().or(restore::unknown).map("failed: "::concat).orElse("took " + DurationText.of(restore.atNs() - restore.startedNs()))));
+          of(
+              event,
+              "run",
+              "restore to %s %s"
+                  .formatted(
+                      restore.point().orElse("the end of the archive"),
+                      restore
+                          .failure()
+                          .or(restore::unknown)
+                          .map("failed: "::concat)
+                          .orElse(
+                              "took " + DurationText.of(restore.atNs() - restore.startedNs()))));
       case Event.ConsumerState consumer ->
-          of(event, "consumer", consumer.error().map(error -> "read failed: " + explained(error)).orElse("reads slot " + consumer.slot()));
+          of(
+              event,
+              "consumer",
+              consumer
+                  .error()
+                  .map(error -> "read failed: " + explained(error))
+                  .orElse("reads slot " + consumer.slot()));
       case Event.AlertChanged alert when alert.state() == Event.AlertChanged.State.INACTIVE ->
           of(event, "alerts", "%s{%s} is no longer active".formatted(alert.name(), alert.labels()));
       case Event.Note note -> of(event, "run", note.words());

@@ -30,7 +30,10 @@ record Stretch(double from, double to, Kind kind, String text) {
     CLOSED,
     SILENT,
     BROKEN,
-    CHANGING, PENDING, FIRING }
+    CHANGING,
+    PENDING,
+    FIRING
+  }
 
   static Stretch of(long fromNs, long toNs, Kind kind, String text) {
     return new Stretch(seconds(fromNs), seconds(toNs), kind, text);

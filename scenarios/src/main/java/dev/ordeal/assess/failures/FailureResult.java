@@ -114,6 +114,7 @@ public record FailureResult(
           case NO_WRITES -> exactOutage().isPresent();
           case TOO_SLOW, AT_RISK ->
               exactOutage().isPresent() && !has(Harm.NO_WRITES) && !has(Harm.TOO_SLOW);
+          case NOT_RESTORABLE, MISSED_CHANGES, NO_ALERT, FAILED_REQUESTS -> !has(Harm.NO_WRITES);
           case MISROUTED, FALSE_FAILOVER, HANGING_SESSIONS, DROPPED_SESSIONS -> true;
         };
   }

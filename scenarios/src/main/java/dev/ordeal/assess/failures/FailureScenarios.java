@@ -21,7 +21,11 @@ import tools.jackson.databind.json.JsonMapper;
  * @param original the plan without any advice, whose limits the targeted failures exceed
  */
 public record FailureScenarios(
-    EnvironmentPlan plan, EnvironmentPlan original, Timings timings, RecoveryObjective objective, ClusterFeatures features) {
+    EnvironmentPlan plan,
+    EnvironmentPlan original,
+    Timings timings,
+    RecoveryObjective objective,
+    ClusterFeatures features) {
   private static final double LONGEST_IDLE_TIME = 300;
 
   /** The outage of a proxy with unknown settings, and of a busy machine. */
@@ -45,9 +49,12 @@ public record FailureScenarios(
             """
                 .formatted(
                     failure.title(),
-                    features.environment(failure, JsonMapper.shared().writeValueAsString(environment)),
+                    features.environment(
+                        failure, JsonMapper.shared().writeValueAsString(environment)),
                     RecoveryObjective.WRITES_PER_SECOND,
-                    watchesSessions ? ", long-sessions: 2" : idleClients(failure) + features.workload(failure),
+                    watchesSessions
+                        ? ", long-sessions: 2"
+                        : idleClients(failure) + features.workload(failure),
                     time(settle())));
     String first =
         reconfigure
@@ -58,7 +65,8 @@ public record FailureScenarios(
     boolean isSynchronous =
         plan.offers(Capability.SYNCHRONOUS_MODE) || first.contains("synchronous_mode");
     text.append(
-        features.fill(PageFrame.resource(FailureScenarios.class, failure.word() + ".template"))
+        features
+            .fill(PageFrame.resource(FailureScenarios.class, failure.word() + ".template"))
             .replace("steps:\n", "steps:\n" + first)
             // The clients recover from their backlog before the healing.
             .replace("promises:\n", "  - wait: 2s\npromises:\n")
@@ -66,7 +74,7 @@ public record FailureScenarios(
             .replace("${LEASE}", time(timings.ttl() + timings.loopWait()))
             .replace("${ABSENCE}", time(absence()))
             .replace("${SLOT_COPY}", time(4 * timings.loopWait() + 10))
- .replace("${CYCLE}", time(timings.loopWait() + 5))
+            .replace("${CYCLE}", time(timings.loopWait() + 5))
             .replace("${CLOSING}", time(closing))
             .replace("${IDLE}", time(idleTime()))
             .replace("${CHECK}", time(checkTime()))

@@ -79,8 +79,9 @@ public final class RunReading {
         .limit(1)
         .forEach(remarks::add);
     judgement.verdicts().stream()
-        .filter(
-            each -> each.outcome() == Outcome.FAIL && harms.stream().allMatch(Harm.AT_RISK::equals))
+        .filter(each ->
+            each.outcome() == Outcome.FAIL
+                && (failure.concernsFeature() || harms.stream().allMatch(Harm.AT_RISK::equals)))
         .map(Verdict::words)
         .forEach(remarks::add);
     double lag = failure == StandardFailure.LAGGING_REPLICATION ? objective.lag() : 0;

@@ -62,7 +62,8 @@ public enum StandardFailure {
   }
 
   /**
-   * Whether it runs only on request, or if it tests a rule that predicts a harm or a feature that the cluster has.
+   * Whether it runs only on request, or if it tests a rule that predicts a harm or a feature that
+   * the cluster has.
    */
   public boolean isTargeted() {
     return compareTo(LONE_PRIMARY) >= 0 && !needsKubernetes();

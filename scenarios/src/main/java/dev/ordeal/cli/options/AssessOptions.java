@@ -1,16 +1,16 @@
 package dev.ordeal.cli.options;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.Objects;
 
 import dev.ordeal.assess.Assessor;
 import dev.ordeal.assess.failures.RecoveryObjective;
 import dev.ordeal.assess.failures.StandardFailure;
 import dev.ordeal.terminal.TerminalText;
 import dev.ordeal.yaml.Quantity;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +82,8 @@ public final class AssessOptions {
 
   /** The same for the same options. */
   public String identity() {
-    return Arrays.asList(rto, rpo, quick, only, without, noProof, world, seed) + Objects.toString(alerts, "");
+    return Arrays.asList(rto, rpo, quick, only, without, noProof, world, seed)
+        + Objects.toString(alerts, "");
   }
 
   public Assessor.Request request(boolean mayLoseCommits, List<String> errors) {
@@ -115,7 +116,8 @@ public final class AssessOptions {
             : noProof ? Assessor.Depth.RUNS : Assessor.Depth.RUNS_WITH_ADVICE,
         TrialOptions.isSimulated(world, errors) && !plan,
         Seeds.orRandom(seed),
-        mayLoseCommits, Optional.ofNullable(alerts).map(given -> alertSource(given, errors)));
+        mayLoseCommits,
+        Optional.ofNullable(alerts).map(given -> alertSource(given, errors)));
   }
 
   private static String alertSource(String given, List<String> errors) {
@@ -123,7 +125,10 @@ public final class AssessOptions {
       return given;
     }
     if (!Files.isRegularFile(Path.of(given))) {
-      errors.add("--alerts: there is no file " + TerminalText.line(given) + "; name a file of Prometheus rules");
+      errors.add(
+          "--alerts: there is no file "
+              + TerminalText.line(given)
+              + "; name a file of Prometheus rules");
     }
     return Path.of(given).toAbsolutePath().normalize().toString();
   }

@@ -25,7 +25,8 @@ class FailureScenariosTest {
                 plan,
                 plan,
                 Timings.of(plan),
-                new RecoveryObjective(Optional.empty(), Optional.empty()), new ClusterFeatures(plan, Optional.empty(), Optional.empty()))
+                new RecoveryObjective(Optional.empty(), Optional.empty()),
+                new ClusterFeatures(plan, Optional.empty(), Optional.empty()))
             .text(
                 StandardFailure.REPLICA_LOSS,
                 "mine.yaml",

@@ -1,9 +1,4 @@
 package dev.ordeal.containers;
-import dev.ordeal.environment.running.Alerts;
-import dev.ordeal.live.audit.ArchiveBackups;
-import dev.ordeal.environment.AlertSource;
-import dev.ordeal.environment.running.Operations;
-import dev.ordeal.environment.running.Backups;
 
 import dev.ordeal.analysis.CoverageNotes;
 import dev.ordeal.containers.application.ApplicationHost;
@@ -22,6 +17,7 @@ import dev.ordeal.containers.engine.ProcessStates;
 import dev.ordeal.containers.faults.NetworkPlug;
 import dev.ordeal.containers.faults.NodeProcesses;
 import dev.ordeal.containers.runtime.AbstractContainerEnvironment;
+import dev.ordeal.environment.AlertSource;
 import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.HttpApplication;
@@ -32,12 +28,16 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.ProxyOptions;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.running.Access;
+import dev.ordeal.environment.running.Alerts;
+import dev.ordeal.environment.running.Backups;
 import dev.ordeal.environment.running.Inspection;
+import dev.ordeal.environment.running.Operations;
 import dev.ordeal.environment.steady.ObservedStart;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.live.Logins;
 import dev.ordeal.live.application.ConnectionVariables;
 import dev.ordeal.live.audit.AccessAudit;
+import dev.ordeal.live.audit.ArchiveBackups;
 import dev.ordeal.live.audit.FilterAudit;
 import dev.ordeal.live.faults.Processes;
 import dev.ordeal.live.machine.Parallel;
@@ -416,12 +416,18 @@ public final class ContainerEnvironment
   @Override
   public Backups backups() {
     Login superuser = clients().logins().superuser().orElseThrow();
-    return new ArchiveBackups(world, containers().addresses(), superuser, this::runOn, () -> RestoreContainer.start(plan, containers(), superuser));
+    return new ArchiveBackups(
+        world,
+        containers().addresses(),
+        superuser,
+        this::runOn,
+        () -> RestoreContainer.start(plan, containers(), superuser));
   }
 
   @Override
   public Alerts watch(AlertSource source) {
-    return PrometheusContainer.start(world, plan, containers(), (AlertSource.Started) source, clients().logins().workload());
+    return PrometheusContainer.start(
+        world, plan, containers(), (AlertSource.Started) source, clients().logins().workload());
   }
 
   @Override

@@ -1,10 +1,6 @@
 package dev.ordeal.containers;
-import dev.ordeal.environment.EnvironmentFailed;
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.ordeal.environment.plan.PoolerPlan;
-import com.google.common.base.Throwables;
-import org.testcontainers.containers.ContainerLaunchException;
 
+import com.google.common.base.Throwables;
 import dev.ordeal.containers.addresses.AddressPlan;
 import dev.ordeal.containers.configuration.CertificateFiles;
 import dev.ordeal.containers.configuration.HaproxyConfiguration;
@@ -19,8 +15,10 @@ import dev.ordeal.containers.engine.MemberContainerPlan.Privileges;
 import dev.ordeal.containers.engine.OwnNetwork;
 import dev.ordeal.containers.runtime.ContainerSet;
 import dev.ordeal.containers.store.StoreLaunch;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
+import dev.ordeal.environment.plan.PoolerPlan;
 import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.live.machine.Parallel;
 import dev.ordeal.live.security.Secrets;
@@ -35,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.testcontainers.containers.ContainerLaunchException;
 
 /** The containers of one environment with their network and volumes. */
 public final class EnvironmentContainers implements ContainerSet {
@@ -67,8 +67,8 @@ public final class EnvironmentContainers implements ContainerSet {
       String id) {
     data = plan.storage().data().map(source -> new DataCache(engine, plan, source, id));
     this.world = world;
- this.plan = plan;
- this.secrets = secrets;
+    this.plan = plan;
+    this.secrets = secrets;
     certificates = secrets.map(each -> new CertificateFiles(each, plan.nodes()));
     Map<String, String> labels = ContainerEngine.labels(id);
     network = OwnNetwork.create(engine, id, labels);
@@ -95,8 +95,11 @@ public final class EnvironmentContainers implements ContainerSet {
     for (ProxyPlan proxy : plan.route().proxies()) {
       members.put(proxy.name(), proxyPlan(plan, proxy).on(engine, network, id));
     }
-    plan.frontPooler().ifPresent(pooler -> members.put(PoolerPlan.MEMBER, poolerPlan(pooler).on(engine, network, id)));
-    for (NodeName node : plan.nodes()) { members.put(node, store.node(nodePlan(plan, node, id)).on(engine, network, id));
+    plan.frontPooler()
+        .ifPresent(
+            pooler -> members.put(PoolerPlan.MEMBER, poolerPlan(pooler).on(engine, network, id)));
+    for (NodeName node : plan.nodes()) {
+      members.put(node, store.node(nodePlan(plan, node, id)).on(engine, network, id));
       member(node).delayKills(world, "postgres");
     }
     members.forEach((name, member) -> volumes.disk(name).ifPresent(member::useDisk));
@@ -154,7 +157,9 @@ public final class EnvironmentContainers implements ContainerSet {
 
   private MemberContainerPlan poolerPlan(PoolerPlan pooler) {
     return bare(PoolerPlan.MEMBER, new MemberImages(plan).tools())
-        .withFile(PoolerConfiguration.FILE, PoolerConfiguration.inFrontOf(plan.proxyNames().getFirst(), pooler))
+        .withFile(
+            PoolerConfiguration.FILE,
+            PoolerConfiguration.inFrontOf(plan.proxyNames().getFirst(), pooler))
         .withCommand(List.of(MemberContainerPlan.INIT, "--", "start-pooler", "--foreground"));
   }
 
@@ -166,11 +171,16 @@ public final class EnvironmentContainers implements ContainerSet {
   /** A further container, with a certificate that the members accept if they demand one. */
   MemberContainerPlan withClientCertificate(MemberContainerPlan further) {
     return secrets
-        .map(each -> further.withFile(Secrets.MEMBER_FILE, each.issue(plan.nodes().getFirst(), addresses, Optional.empty()).bundle()))
+        .map(each ->
+            further.withFile(
+                Secrets.MEMBER_FILE,
+                each.issue(plan.nodes().getFirst(), addresses, Optional.empty()).bundle()))
         .orElse(further);
   }
 
-  /** Starts a stopped node in a new container of {@code image}, with the same address and volumes. */
+  /**
+   * Starts a stopped node in a new container of {@code image}, with the same address and volumes.
+   */
   void replace(NodeName node, String image) {
     ContainerEngine engine = ContainerEngine.connect();
     MemberContainer old = member(node);
@@ -178,14 +188,16 @@ public final class EnvironmentContainers implements ContainerSet {
     old.leave();
     engine.client().renameContainerCmd(old.id()).withName(id() + "-" + formerName).exec();
     replaced.add(MemberContainer.existing(engine, network, formerName, old.id()));
-    MemberContainer fresh = store.node(nodePlan(plan, node, id()).withImage(image)).on(engine, network, id());
+    MemberContainer fresh =
+        store.node(nodePlan(plan, node, id()).withImage(image)).on(engine, network, id());
     fresh.delayKills(world, "postgres");
     volumes.disk(node).ifPresent(fresh::useDisk);
     members.put(node, fresh);
     try {
       fresh.container().start();
     } catch (ContainerLaunchException e) {
-      throw new EnvironmentFailed("could not start " + image + ": " + Throwables.getRootCause(e).getMessage(), e);
+      throw new EnvironmentFailed(
+          "could not start " + image + ": " + Throwables.getRootCause(e).getMessage(), e);
     }
   }
 
@@ -204,7 +216,7 @@ public final class EnvironmentContainers implements ContainerSet {
     // SQL shows it as a signed number, and pg_controldata as an unsigned one.
     environment.put("ORDEAL_SYSTEM_IDENTIFIER", Long.toString(hash >>> 1));
     environment.putAll(archiveVariables(plan));
- if (plan.skewableClocks()) {
+    if (plan.skewableClocks()) {
       environment.put("ORDEAL_SKEWABLE", "1");
     }
     if (!plan.agent().later().isEmpty()) {
@@ -304,7 +316,7 @@ public final class EnvironmentContainers implements ContainerSet {
     List<MemberContainer> all = new ArrayList<>(members.values());
     all.addAll(keepalived.containers());
     all.addAll(replaced);
- all.add(toxiproxy);
+    all.add(toxiproxy);
     return all;
   }
 

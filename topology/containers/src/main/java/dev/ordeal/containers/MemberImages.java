@@ -1,14 +1,14 @@
 package dev.ordeal.containers;
-import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.environment.running.Operation;
 
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.store.DerivedImage;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.plan.Versions;
+import dev.ordeal.environment.running.Operation;
 import dev.ordeal.promises.Capability;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,15 +82,20 @@ record MemberImages(EnvironmentPlan plan) {
    */
   String updated(Operation.UpdateNode update) {
     String present = node(plan.agent().imageOf(update.node()));
-    Optional<DerivedImage> derived = update.patroni().map(release -> version("patroni", present, release));
+    Optional<DerivedImage> derived =
+        update.patroni().map(release -> version("patroni", present, release));
     derived.ifPresent(StoreImages::buildIfNeeded);
     String image = update.image().or(() -> derived.map(DerivedImage::name)).orElse(present);
     try {
       ContainerEngine.connect().versions(image);
     } catch (EnvironmentFailed missing) {
-      throw new EnvironmentFailed("could not find the image '%1$s'; run docker pull %1$s, or build it".formatted(image), missing);
+      throw new EnvironmentFailed(
+          "could not find the image '%1$s'; run docker pull %1$s, or build it".formatted(image),
+          missing);
     }
-    EnvironmentContainers.storeLaunch(plan, Optional.empty()).derivedImages(List.of(image)).forEach(StoreImages::buildIfNeeded);
+    EnvironmentContainers.storeLaunch(plan, Optional.empty())
+        .derivedImages(List.of(image))
+        .forEach(StoreImages::buildIfNeeded);
     return image;
   }
 

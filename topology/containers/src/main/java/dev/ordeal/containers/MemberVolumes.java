@@ -1,5 +1,4 @@
 package dev.ordeal.containers;
-import java.util.Objects;
 
 import dev.ordeal.containers.engine.BlockDisk;
 import dev.ordeal.containers.engine.ContainerEngine;
@@ -14,6 +13,7 @@ import dev.ordeal.world.World;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The data volumes of an environment, in memory or on block storage. */
@@ -22,7 +22,7 @@ final class MemberVolumes {
   static final NodeName ARCHIVE = new NodeName("ordeal-wal-archive");
 
   private static final String ARCHIVE_FOLDER = "/var/lib/wal-archive";
- private static final int STORE_MEGABYTES = 512;
+  private static final int STORE_MEGABYTES = 512;
 
   private final EnvironmentPlan plan;
   private final Optional<DiskKeeper> keeper;
@@ -54,7 +54,7 @@ final class MemberVolumes {
     }
     if (plan.hasArchive()) {
       // It also has the backups, and takes only the memory that it uses.
- sizes.put(ARCHIVE, 3 * plan.diskMegabytes());
+      sizes.put(ARCHIVE, 3 * plan.diskMegabytes());
     }
     sizes.forEach((owner, size) -> {
       BlockDisk disk = disks.get(owner);

@@ -1,46 +1,50 @@
 package dev.ordeal.containers;
-import java.util.List;
-import dev.ordeal.environment.plan.ProxyPlan;
-import dev.ordeal.environment.running.Alerts;
-import java.util.regex.Pattern;
-import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Optional;
-import java.util.function.BiConsumer;
-import dev.ordeal.yaml.TextFile;
-import dev.ordeal.environment.AlertSource;
-import dev.ordeal.environment.plan.ConnectionSecurity;
-import java.util.ArrayList;
-import dev.ordeal.environment.plan.EnvironmentPlan;
-import dev.ordeal.containers.engine.ContainerEngine;
-import dev.ordeal.world.World;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import dev.ordeal.environment.UnsupportedProject;
-import java.util.Map;
-import java.util.SequencedMap;
-import dev.ordeal.live.network.Endpoint;
-import tools.jackson.databind.json.JsonMapper;
-import dev.ordeal.environment.Waiting;
-import dev.ordeal.environment.plan.StoreKind;
-import dev.ordeal.live.alerts.PrometheusApi;
-import dev.ordeal.names.NodeName;
-import dev.ordeal.containers.engine.MemberContainerPlan;
-import dev.ordeal.world.TextFiles;
-import dev.ordeal.live.security.Secrets;
-import dev.ordeal.environment.Wait;
-import tools.jackson.databind.node.ObjectNode;
-import dev.ordeal.live.machine.ExecAnswer;
-import dev.ordeal.containers.engine.MemberContainer;
-import java.net.URI;
-import java.time.Duration;
-import dev.ordeal.yaml.Problems;
-import dev.ordeal.evidence.Event;
-import dev.ordeal.environment.ServicePorts;
-import dev.ordeal.live.sessions.JdbcConnector.Login;
 
-/** A Prometheus that scrapes the members past their links, with an exporter for each PostgreSQL server. */
+import dev.ordeal.containers.engine.ContainerEngine;
+import dev.ordeal.containers.engine.MemberContainer;
+import dev.ordeal.containers.engine.MemberContainerPlan;
+import dev.ordeal.environment.AlertSource;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.Wait;
+import dev.ordeal.environment.Waiting;
+import dev.ordeal.environment.plan.ConnectionSecurity;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.plan.ProxyPlan;
+import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.running.Alerts;
+import dev.ordeal.evidence.Event;
+import dev.ordeal.live.alerts.PrometheusApi;
+import dev.ordeal.live.machine.ExecAnswer;
+import dev.ordeal.live.network.Endpoint;
+import dev.ordeal.live.security.Secrets;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.TextFiles;
+import dev.ordeal.world.World;
+import dev.ordeal.yaml.Problems;
+import dev.ordeal.yaml.TextFile;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A Prometheus that scrapes the members past their links, with an exporter for each PostgreSQL
+ * server.
+ */
 final class PrometheusContainer implements Alerts {
   static final String IMAGE = "ordeal/prometheus:local";
 
@@ -57,16 +61,24 @@ final class PrometheusContainer implements Alerts {
   private final List<String> rules = new ArrayList<>();
   private final PrometheusApi api;
 
-  private PrometheusContainer(EnvironmentPlan plan, EnvironmentContainers containers, AlertSource.Started source) {
+  private PrometheusContainer(
+      EnvironmentPlan plan, EnvironmentContainers containers, AlertSource.Started source) {
     this.plan = plan;
     this.containers = containers;
     this.source = source;
     var problems = new Problems();
-    source.files().forEach(file -> TextFile.read(AlertSource.Started.path(file), problems).ifPresent(rules::add));
+    source
+        .files()
+        .forEach(
+            file -> TextFile.read(AlertSource.Started.path(file), problems).ifPresent(rules::add));
     if (!problems.isEmpty()) {
       throw new UnsupportedProject(problems.inOrder().getFirst().toString());
     }
-    api = new PrometheusApi(URI.create(ConnectionSecurity.NONE.url(address() + ":" + PORT)), Map.of(), Optional.empty());
+    api =
+        new PrometheusApi(
+            URI.create(ConnectionSecurity.NONE.url(address() + ":" + PORT)),
+            Map.of(),
+            Optional.empty());
   }
 
   /**
@@ -74,7 +86,12 @@ final class PrometheusContainer implements Alerts {
    *
    * @param login for the exporters
    */
-  static Alerts start(World world, EnvironmentPlan plan, EnvironmentContainers containers, AlertSource.Started source, Login login) {
+  static Alerts start(
+      World world,
+      EnvironmentPlan plan,
+      EnvironmentContainers containers,
+      AlertSource.Started source,
+      Login login) {
     var prometheus = new PrometheusContainer(plan, containers, source);
     StoreImages.buildPrometheus();
     try (var _ = Waiting.begin(world, "Prometheus to scrape the members")) {
@@ -96,7 +113,11 @@ final class PrometheusContainer implements Alerts {
         MemberContainerPlan.bare(NAME, IMAGE, address(), Map.of())
             .withVariables(
                 Map.of(
-                    "SERVERS", plan.nodes().stream().map(node -> containers.addresses().of(node, ServicePorts.POSTGRESQL).toString()).collect(Collectors.joining(" ")),
+                    "SERVERS",
+                        plan.nodes().stream()
+                            .map(node ->
+                                containers.addresses().of(node, ServicePorts.POSTGRESQL).toString())
+                            .collect(Collectors.joining(" ")),
                     "FIRST_PORT", "" + FIRST_EXPORTER,
                     "DATA_SOURCE_USER", login.user(),
                     "DATA_SOURCE_PASS", login.password(),
@@ -105,9 +126,11 @@ final class PrometheusContainer implements Alerts {
     for (int i = 0; i < rules.size(); i++) {
       declared = declared.withFile(ruleFile(i), rules.get(i));
     }
-    MemberContainer container = containers.start(ContainerEngine.connect(), containers.withClientCertificate(declared));
+    MemberContainer container =
+        containers.start(ContainerEngine.connect(), containers.withClientCertificate(declared));
     for (int i = 0; i < rules.size(); i++) {
-      ExecAnswer checked = container.exec("", START_LIMIT, "promtool", "check", "rules", "--lint=none", ruleFile(i));
+      ExecAnswer checked =
+          container.exec("", START_LIMIT, "promtool", "check", "rules", "--lint=none", ruleFile(i));
       if (!checked.ok()) {
         throw new UnsupportedProject(refusal(i, checked.describe()));
       }
@@ -115,14 +138,21 @@ final class PrometheusContainer implements Alerts {
     int targets = jobs.values().stream().mapToInt(Map::size).sum();
     new Wait(world, world.monotonic().plus(START_LIMIT).plus(source.interval().multipliedBy(2)))
         .slowly()
-        .until(() -> isWorking(targets), "timed out waiting for Prometheus to scrape the members and to evaluate the rules");
+        .until(
+            () -> isWorking(targets),
+            "timed out waiting for Prometheus to scrape the members and to evaluate the rules");
   }
 
   /** The first error of {@code promtool}, which names the line. */
   private String refusal(int file, String output) {
-    String error = output.replaceFirst("(?s).*?" + Pattern.quote(ruleFile(file)) + ": ", "").replaceFirst("(?s)" + Pattern.quote(ruleFile(file)) + ".*", "");
+    String error =
+        output
+            .replaceFirst("(?s).*?" + Pattern.quote(ruleFile(file)) + ": ", "")
+            .replaceFirst("(?s)" + Pattern.quote(ruleFile(file)) + ".*", "");
     return "%s: Prometheus rejects these rules: %s; check them with `promtool check rules`"
-        .formatted(AlertSource.Started.path(source.files().get(file)), error.strip().replaceAll("\\s+", " "));
+        .formatted(
+            AlertSource.Started.path(source.files().get(file)),
+            error.strip().replaceAll("\\s+", " "));
   }
 
   private boolean isWorking(int targets) {
@@ -140,20 +170,35 @@ final class PrometheusContainer implements Alerts {
   private SequencedMap<String, Map<NodeName, Endpoint>> jobs() {
     SequencedMap<String, Map<NodeName, Endpoint>> jobs = new LinkedHashMap<>();
     BiConsumer<String, Stream<Map.Entry<NodeName, Endpoint>>> add =
-        (job, targets) -> targets.forEach(each -> jobs.computeIfAbsent(job, _ -> new LinkedHashMap<>()).put(each.getKey(), each.getValue()));
+        (job, targets) ->
+            targets.forEach(each ->
+                jobs.computeIfAbsent(job, _ -> new LinkedHashMap<>())
+                    .put(each.getKey(), each.getValue()));
     add.accept("patroni", at(plan.nodes(), ServicePorts.REST));
-    add.accept("postgres", plan.nodes().stream().map(node -> Map.entry(node, new Endpoint("127.0.0.1", FIRST_EXPORTER + plan.nodes().indexOf(node)))));
+    add.accept(
+        "postgres",
+        plan.nodes().stream()
+            .map(node ->
+                Map.entry(
+                    node, new Endpoint("127.0.0.1", FIRST_EXPORTER + plan.nodes().indexOf(node)))));
     if (plan.store().kind() == StoreKind.DEFAULT) {
-      add.accept(StoreKind.DEFAULT.product(), at(plan.store().members(), StoreKind.DEFAULT.clientPort()));
+      add.accept(
+          StoreKind.DEFAULT.product(), at(plan.store().members(), StoreKind.DEFAULT.clientPort()));
     }
     add.accept(
         "haproxy",
-        at(plan.route().proxies().stream().filter(proxy -> proxy.imported().isEmpty()).map(ProxyPlan::name).toList(), ServicePorts.PROXY_STATISTICS));
+        at(
+            plan.route().proxies().stream()
+                .filter(proxy -> proxy.imported().isEmpty())
+                .map(ProxyPlan::name)
+                .toList(),
+            ServicePorts.PROXY_STATISTICS));
     return jobs;
   }
 
   private Stream<Map.Entry<NodeName, Endpoint>> at(List<NodeName> members, int port) {
-    return members.stream().map(member -> Map.entry(member, containers.addresses().of(member, port)));
+    return members.stream()
+        .map(member -> Map.entry(member, containers.addresses().of(member, port)));
   }
 
   /** As JSON, which is YAML too. */
@@ -165,8 +210,11 @@ final class PrometheusContainer implements Alerts {
     jobs.forEach((name, targets) -> {
       ObjectNode job = root.withArrayProperty("scrape_configs").addObject().put("job_name", name);
       if (plan.security().tls().isPresent() && !name.equals("postgres")) {
-        job.put("scheme", "https").putObject("tls_config")
-            .put("cert_file", Secrets.MEMBER_FILE).put("key_file", Secrets.MEMBER_FILE).put("insecure_skip_verify", true);
+        job.put("scheme", "https")
+            .putObject("tls_config")
+            .put("cert_file", Secrets.MEMBER_FILE)
+            .put("key_file", Secrets.MEMBER_FILE)
+            .put("insecure_skip_verify", true);
       }
       targets.forEach((member, endpoint) -> {
         ObjectNode target = job.withArrayProperty("static_configs").addObject();

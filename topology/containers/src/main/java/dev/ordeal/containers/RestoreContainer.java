@@ -1,38 +1,60 @@
 package dev.ordeal.containers;
-import dev.ordeal.names.NodeName;
-import dev.ordeal.containers.engine.MemberContainerPlan;
-import dev.ordeal.live.audit.ArchiveBackups;
-import dev.ordeal.environment.Command;
-import dev.ordeal.environment.plan.EnvironmentPlan;
+
+import dev.ordeal.containers.application.ContainerScript;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.MemberContainer;
-import java.util.Map;
-import java.time.Duration;
-import dev.ordeal.live.network.Endpoint;
-import dev.ordeal.containers.application.ContainerScript;
+import dev.ordeal.containers.engine.MemberContainerPlan;
+import dev.ordeal.environment.Command;
 import dev.ordeal.environment.ServicePorts;
-import java.util.List;
+import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.live.audit.ArchiveBackups;
+import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.names.NodeName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 
-/** A container of the nodes' image that can only read their archive, for the restore of a backup. */
-record RestoreContainer(EnvironmentContainers containers, MemberContainer container, Login superuser) implements ArchiveBackups.FreshNode {
+/**
+ * A container of the nodes' image that can only read their archive, for the restore of a backup.
+ */
+record RestoreContainer(
+    EnvironmentContainers containers, MemberContainer container, Login superuser)
+    implements ArchiveBackups.FreshNode {
   private static final NodeName NAME = new NodeName("ordeal-restore");
   private static final int HOST = 8;
 
-  static RestoreContainer start(EnvironmentPlan plan, EnvironmentContainers containers, Login superuser) {
+  static RestoreContainer start(
+      EnvironmentPlan plan, EnvironmentContainers containers, Login superuser) {
     var declared =
-        MemberContainerPlan.bare(NAME, new MemberImages(plan).tools(), containers.addresses().subnet().container(HOST), Map.of())
+        MemberContainerPlan.bare(
+                NAME,
+                new MemberImages(plan).tools(),
+                containers.addresses().subnet().container(HOST),
+                Map.of())
             .withCommand(List.of(MemberContainerPlan.INIT, "--", "sleep", "infinity"))
             .withVariables(EnvironmentContainers.archiveVariables(plan))
             .withVolumes(containers.volumes().readOnlyArchive());
-    return new RestoreContainer(containers, containers.start(ContainerEngine.connect(), declared), superuser);
+    return new RestoreContainer(
+        containers, containers.start(ContainerEngine.connect(), declared), superuser);
   }
 
   @Override
   public Command.Result run(String script, Duration limit) {
     Command.Running running =
-        ContainerScript.of(container, script, Map.of("PGHOST", "127.0.0.1", "PGUSER", superuser.user(), "PGPASSWORD", superuser.password()));
-    return running.await(limit).orElseGet(() -> Command.Result.none("timed out; " + running.stop()));
+        ContainerScript.of(
+            container,
+            script,
+            Map.of(
+                "PGHOST",
+                "127.0.0.1",
+                "PGUSER",
+                superuser.user(),
+                "PGPASSWORD",
+                superuser.password()));
+    return running
+        .await(limit)
+        .orElseGet(() -> Command.Result.none("timed out; " + running.stop()));
   }
 
   @Override

@@ -56,7 +56,9 @@ public record Endpoints(EnvironmentPlan plan, Addresses addresses) {
     String way =
         switch (plan.route()) {
           case ClientRoute.Direct _ -> "while " + link.destination() + " is a " + role;
-          case ClientRoute.Proxied(var proxies) when proxies.size() == 1 && plan.frontPooler().isEmpty() -> "through the proxy";
+          case ClientRoute.Proxied(var proxies)
+              when proxies.size() == 1 && plan.frontPooler().isEmpty() ->
+              "through the proxy";
           case ClientRoute.Proxied _, ClientRoute.Hops _ -> "through " + link.destination();
         };
     // psql does not send the header of the PROXY protocol.

@@ -1,33 +1,39 @@
 package dev.ordeal.agent.postgres.connection;
-import java.util.List;
-import java.net.SocketTimeoutException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.util.regex.Pattern;
-import dev.ordeal.agent.cycle.AgentMessages;
-import dev.ordeal.agent.configuration.ServerUser;
-import java.sql.Connection;
-import java.util.function.Supplier;
-import java.util.Set;
-import dev.ordeal.world.TaskGroup;
-import dev.ordeal.agent.configuration.values.HostAndPort;
-import java.util.Optional;
-import dev.ordeal.agent.cycle.Poolers;
-import dev.ordeal.world.Task;
-import java.util.Properties;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.sql.DriverManager;
-import dev.ordeal.agent.postgres.process.ServerSettings;
-import dev.ordeal.agent.configuration.PgBouncerSection;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/** Pauses and resumes PgBouncer through its admin console. */
+import dev.ordeal.agent.configuration.ConnectionStrings;
+import dev.ordeal.agent.configuration.PgBouncerSection;
+import dev.ordeal.agent.configuration.ServerUser;
+import dev.ordeal.agent.configuration.values.HostAndPort;
+import dev.ordeal.agent.cycle.AgentMessages;
+import dev.ordeal.agent.cycle.Poolers;
+import dev.ordeal.agent.cycle.PortFailure;
+import dev.ordeal.agent.postgres.process.PostgresTool;
+import dev.ordeal.agent.postgres.process.ServerSettings;
+import dev.ordeal.world.Task;
+import dev.ordeal.world.TaskGroup;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Pauses and resumes PgBouncer with {@code psql}, because its console rejects the JDBC driver. */
 public final class PgBouncerConsoles implements Poolers {
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
+  private static final Duration LOGIN_LIMIT = Duration.ofSeconds(1);
+  private static final Duration RESUME_LIMIT = Duration.ofSeconds(3);
 
   /** The errors for a command whose result is in force already. */
-  private static final Pattern NEEDLESS = Pattern.compile("(?i)already suspended/paused|not paused/suspended");
+  private static final Pattern NEEDLESS =
+      Pattern.compile("(?i)already suspended/paused|not paused/suspended");
 
   private final Supplier<Optional<PgBouncerSection>> section;
   private final ServerSettings server;
@@ -38,7 +44,11 @@ public final class PgBouncerConsoles implements Poolers {
   /**
    * @param section read for each use, since a reload may change it
    */
-  public PgBouncerConsoles(Supplier<Optional<PgBouncerSection>> section, ServerSettings server, TaskGroup group, AgentMessages log) {
+  public PgBouncerConsoles(
+      Supplier<Optional<PgBouncerSection>> section,
+      ServerSettings server,
+      TaskGroup group,
+      AgentMessages log) {
     this.section = section;
     this.server = server;
     this.group = group;
@@ -58,7 +68,7 @@ public final class PgBouncerConsoles implements Poolers {
 
   @Override
   public boolean resume() {
-    return section.get().map(poolers -> send("RESUME", poolers, ANSWER_LIMIT)).orElse(true);
+    return section.get().map(poolers -> send("RESUME", poolers, RESUME_LIMIT)).orElse(true);
   }
 
   @Override
@@ -69,7 +79,15 @@ public final class PgBouncerConsoles implements Poolers {
     }
     Properties properties = Connections.properties(server.logins().rewind());
     properties.setProperty("targetServerType", "primary");
-    try (var _ = open(route.get(), server.logins().database(), properties)) {
+    properties.setProperty("assumeMinServerVersion", "14");
+    properties.setProperty("ApplicationName", server.name());
+    for (String timeout : List.of("connectTimeout", "loginTimeout", "socketTimeout")) {
+      properties.setProperty(timeout, "" + LOGIN_LIMIT.toSeconds());
+    }
+    String url =
+        Connections.url(
+            List.of(route.get().host()), route.get().port(), server.logins().database());
+    try (var _ = DriverManager.getConnection(url, properties)) {
       return true;
     } catch (SQLException e) {
       if (String.valueOf(e.getSQLState()).startsWith("28")) {
@@ -94,39 +112,41 @@ public final class PgBouncerConsoles implements Poolers {
                     }))
             .toList();
     // Each ends by its own limits, and none may still send its command after this method.
-    tasks.forEach(task -> task.join(limit.plus(ANSWER_LIMIT.multipliedBy(2))));
+    tasks.forEach(task -> task.join(limit.plus(LOGIN_LIMIT)));
     return confirmed.get() == tasks.size();
   }
 
   private boolean send(String command, HostAndPort host, ServerUser user, Duration limit) {
-    Properties properties =
-        Connections.properties(new ServerSettings.User(user.username().orElse(""), user.password(), user.options()));
-    properties.setProperty("preferQueryMode", "simple");
-    try (Connection console = open(host, "pgbouncer", properties);
-        Statement statement = console.createStatement()) {
-      console.setNetworkTimeout(Runnable::run, (int) limit.toMillis());
-      statement.execute(command);
+    SortedMap<String, String> options = new TreeMap<>(user.options());
+    options.putAll(
+        Map.of(
+            "host",
+            host.host(),
+            "port",
+            "" + host.port(),
+            "dbname",
+            "pgbouncer",
+            "user",
+            user.username().orElse("")));
+    options.put("connect_timeout", "" + LOGIN_LIMIT.toSeconds());
+    try {
+      PostgresTool.runOrFail(
+          server.command(
+              "psql",
+              "-XAtw",
+              "--dbname=" + ConnectionStrings.text(options),
+              "--command=" + command),
+          user.password().map(password -> Map.of("PGPASSWORD", password)).orElse(Map.of()),
+          limit);
       log.info("PgBouncer at %s has confirmed %s".formatted(host, command));
       return true;
-    } catch (SQLException e) {
-      boolean isInForce = NEEDLESS.matcher(String.valueOf(e.getMessage())).find();
+    } catch (PortFailure e) {
+      boolean isInForce = NEEDLESS.matcher(e.getMessage()).find();
       if (!isInForce) {
-        warn(
-            "PgBouncer at %s has not confirmed %s: %s"
-                .formatted(host, command, e.getCause() instanceof SocketTimeoutException ? "no answer in time; a transaction may still be open" : e.getMessage()));
+        warn("PgBouncer at %s has not confirmed %s: %s".formatted(host, command, e.getMessage()));
       }
       return isInForce;
     }
-  }
-
-  private Connection open(HostAndPort host, String database, Properties properties) throws SQLException {
-    // The console accepts no query of the driver.
-    properties.setProperty("assumeMinServerVersion", "14");
-    properties.setProperty("ApplicationName", server.name());
-    for (String timeout : List.of("connectTimeout", "loginTimeout", "socketTimeout")) {
-      properties.setProperty(timeout, "" + ANSWER_LIMIT.toSeconds());
-    }
-    return DriverManager.getConnection(Connections.url(List.of(host.host()), host.port(), database), properties);
   }
 
   /** Once for each switchover. */

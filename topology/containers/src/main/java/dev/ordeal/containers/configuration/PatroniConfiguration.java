@@ -61,7 +61,14 @@ public final class PatroniConfiguration {
     root.put("postgresql", postgresql(plan, node, subnet));
     if (plan.frontPooler().filter(pooler -> !pooler.isNeverPaused()).isPresent()) {
       String port = ":" + ServicePorts.PROXY_PRIMARY;
-      root.put("pgbouncer", new TreeMap<>(Map.of("hosts", PoolerPlan.MEMBER + port, "route", plan.proxyNames().getFirst() + port)));
+      root.put(
+          "pgbouncer",
+          new TreeMap<>(
+              Map.of(
+                  "hosts",
+                  PoolerPlan.MEMBER + port,
+                  "route",
+                  plan.proxyNames().getFirst() + port)));
     }
     Map<String, Object> tags = plan.agent().typedTagsOf(node);
     if (!tags.isEmpty()) {

@@ -1,10 +1,10 @@
 package dev.ordeal.containers.configuration;
-import dev.ordeal.names.NodeName;
 
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.plan.ConnectionSecurity;
 import dev.ordeal.environment.plan.PoolerPlan;
 import dev.ordeal.live.security.Secrets;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Scalars;
 
 /** The {@code pgbouncer.ini} of a node, or of the pooler in front. */
@@ -52,11 +52,20 @@ public final class PoolerConfiguration {
 
   /** It listens on the same port as the proxy. */
   public static String inFrontOf(NodeName proxy, PoolerPlan pooler) {
-    return of(pooler, ConnectionSecurity.NONE, proxy.value(), ServicePorts.PROXY_PRIMARY, ServicePorts.PROXY_PRIMARY);
+    return of(
+        pooler,
+        ConnectionSecurity.NONE,
+        proxy.value(),
+        ServicePorts.PROXY_PRIMARY,
+        ServicePorts.PROXY_PRIMARY);
   }
 
-  private static String of(PoolerPlan pooler, ConnectionSecurity security, String server, int serverPort, int port) {
-    return SETTINGS.formatted(server, serverPort, port,
+  private static String of(
+      PoolerPlan pooler, ConnectionSecurity security, String server, int serverPort, int port) {
+    return SETTINGS.formatted(
+            server,
+            serverPort,
+            port,
             Scalars.word(pooler.mode()),
             pooler.size(),
             pooler.loginRetry().toMillis() / 1000.0)

@@ -1,27 +1,28 @@
 package dev.ordeal.live.alerts;
-import java.util.List;
-import java.util.Set;
+
+import dev.ordeal.environment.AlertSource;
+import dev.ordeal.environment.UnsupportedProject;
+import dev.ordeal.environment.running.Alerts;
+import dev.ordeal.evidence.Event;
 import java.io.IOException;
-import java.util.TreeMap;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
-import java.util.Optional;
-import dev.ordeal.environment.AlertSource;
-import dev.ordeal.environment.running.Alerts;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.core.JacksonException;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import dev.ordeal.environment.UnsupportedProject;
-import java.util.SortedMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
-import java.net.URI;
-import java.net.HttpURLConnection;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import dev.ordeal.evidence.Event;
-import java.net.Proxy;
 
 /**
  * The HTTP API of a Prometheus.
@@ -29,7 +30,8 @@ import java.net.Proxy;
  * @param matching the labels that an alert must have to count
  * @param authorization the value of that header
  */
-public record PrometheusApi(URI url, Map<String, String> matching, Optional<String> authorization) implements Alerts {
+public record PrometheusApi(URI url, Map<String, String> matching, Optional<String> authorization)
+    implements Alerts {
   /** Has the header {@code Authorization} for a user's Prometheus. */
   public static final String VARIABLE = "ORDEAL_PROMETHEUS_AUTHORIZATION";
 
@@ -41,13 +43,16 @@ public record PrometheusApi(URI url, Map<String, String> matching, Optional<Stri
    * @throws UnsupportedProject if it does not answer
    */
   public static Alerts connect(AlertSource.Existing source) {
-    var api = new PrometheusApi(source.url(), source.matching(), Optional.ofNullable(System.getenv(VARIABLE)));
+    var api =
+        new PrometheusApi(
+            source.url(), source.matching(), Optional.ofNullable(System.getenv(VARIABLE)));
     try {
       api.active();
       return api;
     } catch (IOException e) {
       throw new UnsupportedProject(
-          "could not read the alerts at %s: %s; check `alerts.prometheus`, and %s".formatted(source.url(), e.getMessage(), VARIABLE));
+          "could not read the alerts at %s: %s; check `alerts.prometheus`, and %s"
+              .formatted(source.url(), e.getMessage(), VARIABLE));
     }
   }
 
@@ -58,12 +63,19 @@ public record PrometheusApi(URI url, Map<String, String> matching, Optional<Stri
       SortedMap<String, String> labels = new TreeMap<>();
       alert.path("labels").forEachEntry((name, value) -> labels.put(name, value.asString()));
       String state = alert.path("state").asString("");
-      if (labels.entrySet().containsAll(matching.entrySet()) && List.of("pending", "firing").contains(state)) {
+      if (labels.entrySet().containsAll(matching.entrySet())
+          && List.of("pending", "firing").contains(state)) {
         String name = labels.getOrDefault("alertname", "");
         labels.remove("alertname");
         active.put(
-            new Alert(name, labels.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).collect(Collectors.joining(", "))),
-            state.equals("firing") ? Event.AlertChanged.State.FIRING : Event.AlertChanged.State.PENDING);
+            new Alert(
+                name,
+                labels.entrySet().stream()
+                    .map(each -> each.getKey() + "=" + each.getValue())
+                    .collect(Collectors.joining(", "))),
+            state.equals("firing")
+                ? Event.AlertChanged.State.FIRING
+                : Event.AlertChanged.State.PENDING);
       }
     }
     return active;
@@ -71,7 +83,11 @@ public record PrometheusApi(URI url, Map<String, String> matching, Optional<Stri
 
   @Override
   public List<AlertingRule> rules() throws IOException {
-    Set<String> known = get("label/__name__/values").valueStream().map(JsonNode::asString).collect(Collectors.toSet());
+    Set<String> known =
+        get("label/__name__/values")
+            .valueStream()
+            .map(JsonNode::asString)
+            .collect(Collectors.toSet());
     return allRules()
         .filter(rule -> rule.path("type").asString("").equals("alerting"))
         .map(rule ->
@@ -79,17 +95,27 @@ public record PrometheusApi(URI url, Map<String, String> matching, Optional<Stri
                 rule.path("name").asString(""),
                 rule.path("duration").asDouble(0),
                 rule.path("lastError").asStringOpt().filter(error -> !error.isEmpty()),
-                MetricNames.in(rule.path("query").asString("")).stream().filter(name -> !known.contains(name)).toList()))
+                MetricNames.in(rule.path("query").asString("")).stream()
+                    .filter(name -> !known.contains(name))
+                    .toList()))
         .toList();
   }
 
   private Stream<JsonNode> allRules() throws IOException {
-    return get("rules").path("groups").valueStream().flatMap(group -> group.path("rules").valueStream());
+    return get("rules")
+        .path("groups")
+        .valueStream()
+        .flatMap(group -> group.path("rules").valueStream());
   }
 
   /** Whether that many targets have been scraped, and every rule was evaluated. */
   public boolean isWorking(int targets) throws IOException {
-    return get("targets").path("activeTargets").valueStream().filter(PrometheusApi::hasHealth).count() >= targets
+    return get("targets")
+                .path("activeTargets")
+                .valueStream()
+                .filter(PrometheusApi::hasHealth)
+                .count()
+            >= targets
         && allRules().allMatch(PrometheusApi::hasHealth);
   }
 
@@ -98,7 +124,9 @@ public record PrometheusApi(URI url, Map<String, String> matching, Optional<Stri
   }
 
   private JsonNode get(String path) throws IOException {
-    var connection = (HttpURLConnection) URI.create(url + "/api/v1/" + path).toURL().openConnection(Proxy.NO_PROXY);
+    var connection =
+        (HttpURLConnection)
+            URI.create(url + "/api/v1/" + path).toURL().openConnection(Proxy.NO_PROXY);
     connection.setInstanceFollowRedirects(false);
     connection.setConnectTimeout(LIMIT_MILLIS);
     connection.setReadTimeout(LIMIT_MILLIS);

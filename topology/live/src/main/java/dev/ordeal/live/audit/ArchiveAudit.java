@@ -1,5 +1,4 @@
 package dev.ordeal.live.audit;
-import java.util.stream.Collectors;
 
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.WalChain;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Reads the archive as the recovery of a backup would.
@@ -16,7 +16,7 @@ import java.util.function.Function;
  * @param shell runs a script on the primary
  */
 record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) {
-  
+
   private static final int DAMAGED = 3;
 
   /**
@@ -51,7 +51,11 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
   /** The files that lead to the last complete segment. */
   WalChain completeSegments() throws SQLException {
     return chainTo(
-        primary.column("SELECT pg_walfile_name(pg_current_wal_lsn() - (pg_current_wal_lsn() - '0/0') % (16 << 20) - 1)").getFirst());
+        primary
+            .column(
+                "SELECT pg_walfile_name(pg_current_wal_lsn() - (pg_current_wal_lsn() - '0/0') % (16"
+                    + " << 20) - 1)")
+            .getFirst());
   }
 
   private WalChain chainTo(String last) throws SQLException {
@@ -69,7 +73,9 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
   Set<String> archived() throws SQLException {
     return new TreeSet<>(
         primary.column(
-            "CREATE TEMPORARY TABLE archived (name text)", "COPY archived FROM PROGRAM 'wal-archive list'", "TABLE archived"));
+            "CREATE TEMPORARY TABLE archived (name text)",
+            "COPY archived FROM PROGRAM 'wal-archive list'",
+            "TABLE archived"));
   }
 
   /** The files that the primary is still going to archive. */
@@ -87,7 +93,10 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
     List<String> queued = queued();
     List<String> missing =
         chain.missingIn(archived()).stream()
-            .filter(name -> name.endsWith(".history") ? WalChain.timelineOf(name) > WalChain.timelineOf(first) : WalChain.number(name) >= WalChain.number(first))
+            .filter(name ->
+                name.endsWith(".history")
+                    ? WalChain.timelineOf(name) > WalChain.timelineOf(first)
+                    : WalChain.number(name) >= WalChain.number(first))
             .toList();
     if (missing.isEmpty()) {
       return damage(chain, WalChain.number(first));
@@ -97,7 +106,10 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
         .findFirst()
         .map(name ->
             "The archive lacks the %s %s%s"
-                .formatted(name.endsWith(".history") ? "history file" : "segment", name, queued.contains(name) ? ", which the primary fails to archive" : ""));
+                .formatted(
+                    name.endsWith(".history") ? "history file" : "segment",
+                    name,
+                    queued.contains(name) ? ", which the primary fails to archive" : ""));
   }
 
   /** What is wrong with an archive that has all files of {@code chain}. */
@@ -124,7 +136,11 @@ record ArchiveAudit(StoredData primary, Function<String, Command.Result> shell) 
         shell.apply(
             "damaged=%d segments='%s'\n%s"
                 .formatted(
-                    DAMAGED, chain.segments(archived).stream().filter(name -> WalChain.number(name) >= firstSegment).collect(Collectors.joining(" ")), READ_SEGMENTS));
+                    DAMAGED,
+                    chain.segments(archived).stream()
+                        .filter(name -> WalChain.number(name) >= firstSegment)
+                        .collect(Collectors.joining(" ")),
+                    READ_SEGMENTS));
     if (read.status().equals(Optional.of(DAMAGED))) {
       return Optional.of("The archive has the damaged segment " + read.output());
     }

@@ -1,24 +1,27 @@
 package dev.ordeal.live.audit;
-import dev.ordeal.names.NodeName;
-import dev.ordeal.live.network.Addresses;
-import java.io.IOException;
-import dev.ordeal.environment.Command;
-import java.sql.SQLException;
-import java.util.Optional;
-import dev.ordeal.environment.WalChain;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Order;
-import dev.ordeal.environment.EnvironmentFailed;
-import dev.ordeal.world.World;
-import dev.ordeal.live.application.SqlCommand;
-import dev.ordeal.live.network.Endpoint;
-import dev.ordeal.world.Moment;
-import java.time.Duration;
-import dev.ordeal.environment.ServicePorts;
-import dev.ordeal.environment.running.Backups;
-import dev.ordeal.live.sessions.JdbcConnector.Login;
 
-/** The backups of Ordeal's own nodes, which the script {@code wal-backup} keeps beside their archive. */
+import dev.ordeal.environment.Command;
+import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.ServicePorts;
+import dev.ordeal.environment.WalChain;
+import dev.ordeal.environment.running.Backups;
+import dev.ordeal.live.application.SqlCommand;
+import dev.ordeal.live.network.Addresses;
+import dev.ordeal.live.network.Endpoint;
+import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.World;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The backups of Ordeal's own nodes, which the script {@code wal-backup} keeps beside their
+ * archive.
+ */
 public final class ArchiveBackups implements Backups {
   /** The status with which the script says that PostgreSQL or a backup program has failed. */
   private static final int FAILED = 3;
@@ -45,7 +48,12 @@ public final class ArchiveBackups implements Backups {
     void close();
   }
 
-  public ArchiveBackups(World world, Addresses addresses, Login superuser, IntegrityAudit.Shell nodes, Supplier<FreshNode> fresh) {
+  public ArchiveBackups(
+      World world,
+      Addresses addresses,
+      Login superuser,
+      IntegrityAudit.Shell nodes,
+      Supplier<FreshNode> fresh) {
     this.world = world;
     this.addresses = addresses;
     this.superuser = superuser;
@@ -66,20 +74,35 @@ public final class ArchiveBackups implements Backups {
 
   @Override
   public Restored restore(Order order) {
-    var archive = new ArchiveAudit(server(order.primary()), script -> nodes.run(order.primary(), script, StoredData.LIMIT));
+    var archive =
+        new ArchiveAudit(
+            server(order.primary()),
+            script -> nodes.run(order.primary(), script, StoredData.LIMIT));
     Optional<String> fault = Optional.empty();
     try (FreshNode node = fresh.get()) {
-      String backup = order.point().map(Point::backup).orElse(last).orElseThrow(() -> new IOException("no backup was taken"));
+      String backup =
+          order
+              .point()
+              .map(Point::backup)
+              .orElse(last)
+              .orElseThrow(() -> new IOException("no backup was taken"));
       WalChain chain = order.archivesFirst() ? archiveAll(archive) : archive.completeSegments();
       Moment begun = world.monotonic();
       String firstSegment = output(node.run("wal-backup restore " + backup, StoredData.LIMIT));
       Command.Result recovery =
-          node.run("wal-backup recover " + order.point().map(point -> point.timeline() + " " + point.label()).orElse("latest"), StoredData.LIMIT);
+          node.run(
+              "wal-backup recover "
+                  + order
+                      .point()
+                      .map(point -> point.timeline() + " " + point.label())
+                      .orElse("latest"),
+              StoredData.LIMIT);
       Duration time = world.monotonic().since(begun);
       fault = archive.fault(chain, firstSegment, order.archivesFirst());
       output(recovery);
       Restored result = examine(node, time, order);
-      return new Restored(time, result.failure(), result.unknown(), fault, result.answer(), result.rows());
+      return new Restored(
+          time, result.failure(), result.unknown(), fault, result.answer(), result.rows());
     } catch (IOException e) {
       return Restored.after(e, Duration.ZERO, fault);
     } catch (SQLException | EnvironmentFailed e) {
@@ -97,8 +120,11 @@ public final class ArchiveBackups implements Backups {
     return chain;
   }
 
-  private Restored examine(FreshNode node, Duration time, Order order) throws IOException, SQLException {
-    Optional<String> corruption = AmcheckOutput.corruption(node.run(IntegrityAudit.AMCHECK.strip() + " --install-missing", StoredData.LIMIT));
+  private Restored examine(FreshNode node, Duration time, Order order)
+      throws IOException, SQLException {
+    Optional<String> corruption =
+        AmcheckOutput.corruption(
+            node.run(IntegrityAudit.AMCHECK.strip() + " --install-missing", StoredData.LIMIT));
     if (corruption.isPresent()) {
       throw new Failed("pg_amcheck reports " + corruption.get());
     }

@@ -1,27 +1,30 @@
 package dev.ordeal.live.existing;
-import dev.ordeal.names.NodeName;
+
+import dev.ordeal.environment.plan.DatabaseUrl;
+import dev.ordeal.environment.running.Backups;
+import dev.ordeal.live.application.SqlCommand;
 import dev.ordeal.live.audit.RestoredServer;
+import dev.ordeal.live.network.Endpoint;
+import dev.ordeal.live.sessions.UrlRoute;
+import dev.ordeal.names.NodeName;
+import dev.ordeal.world.DurationText;
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.World;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.Optional;
-import dev.ordeal.environment.plan.DatabaseUrl;
-import dev.ordeal.world.DurationText;
-import org.junit.jupiter.api.Order;
-import dev.ordeal.world.World;
-import dev.ordeal.live.application.SqlCommand;
-import java.util.Map;
-import dev.ordeal.live.sessions.UrlRoute;
-import dev.ordeal.world.Moment;
 import java.time.Duration;
-import dev.ordeal.live.network.Endpoint;
-import dev.ordeal.environment.running.Backups;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * Restores a backup of a user's cluster by the user's command, and reads the server that this starts.
+ * Restores a backup of a user's cluster by the user's command, and reads the server that this
+ * starts.
  *
  * @param writes the route of the cluster, with the prefix of Ordeal's tables
  */
-record CommandRestore(World world, UrlRoute writes, DatabaseUrl server, DrillCommands.Restore command) implements Backups {
+record CommandRestore(
+    World world, UrlRoute writes, DatabaseUrl server, DrillCommands.Restore command)
+    implements Backups {
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final Duration ARCHIVER_LIMIT = Duration.ofSeconds(90);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -33,7 +36,8 @@ record CommandRestore(World world, UrlRoute writes, DatabaseUrl server, DrillCom
 
   @Override
   public Point mark(NodeName primary, String label) throws IOException {
-    return RestoredServer.mark(statements -> writes.column(LIMIT, statements), label, Optional.empty());
+    return RestoredServer.mark(
+        statements -> writes.column(LIMIT, statements), label, Optional.empty());
   }
 
   @Override
@@ -42,24 +46,42 @@ record CommandRestore(World world, UrlRoute writes, DatabaseUrl server, DrillCom
       Optional<String> fault = order.archivesFirst() ? archiveAll() : Optional.empty();
       try {
         Restored result = run(order);
-        return new Restored(result.time(), result.failure(), result.unknown(), fault, result.answer(), result.rows());
+        return new Restored(
+            result.time(),
+            result.failure(),
+            result.unknown(),
+            fault,
+            result.answer(),
+            result.rows());
       } catch (IOException e) {
         return Restored.after(e, Duration.ZERO, fault);
       }
     } catch (SQLException e) {
       return Restored.after(
-          new IOException("could not archive the current segment: " + OwnTables.reason(e) + "; grant pg_switch_wal(), or set `losing`", e), Duration.ZERO, Optional.empty());
+          new IOException(
+              "could not archive the current segment: "
+                  + OwnTables.reason(e)
+                  + "; grant pg_switch_wal(), or set `losing`",
+              e),
+          Duration.ZERO,
+          Optional.empty());
     }
   }
 
   /** Returns what the archiver has failed to do. */
   private Optional<String> archiveAll() throws SQLException {
     String segment = writes.column(LIMIT, "select pg_walfile_name(pg_switch_wal() - 1)").getFirst();
-    String isArchived = "select 1 from pg_stat_archiver where length(last_archived_wal) >= 24 and left(last_archived_wal, 24) >= '" + segment + "'";
+    String isArchived =
+        "select 1 from pg_stat_archiver where length(last_archived_wal) >= 24 and"
+            + " left(last_archived_wal, 24) >= '"
+            + segment
+            + "'";
     Moment deadline = world.monotonic().plus(ARCHIVER_LIMIT);
     while (writes.column(LIMIT, isArchived).isEmpty()) {
       if (world.monotonic().isAfter(deadline)) {
-        return Optional.of("The primary has not archived the segment %s within %s".formatted(segment, DurationText.of(ARCHIVER_LIMIT)));
+        return Optional.of(
+            "The primary has not archived the segment %s within %s"
+                .formatted(segment, DurationText.of(ARCHIVER_LIMIT)));
       }
       world.sleep(POLL_INTERVAL);
     }
@@ -84,13 +106,24 @@ record CommandRestore(World world, UrlRoute writes, DatabaseUrl server, DrillCom
     try {
       // A member of the cluster has all rows without any restore.
       if (restored.column(LIMIT, since.formatted(time.toSeconds() + 2)).isEmpty()) {
-        throw new IOException("the server at " + restored + " ran before the command; check `existing.restore.server`");
+        throw new IOException(
+            "the server at "
+                + restored
+                + " ran before the command; check `existing.restore.server`");
       }
     } catch (SQLException e) {
       throw new IOException(OwnTables.reason(e), e);
     }
-    return new RestoredServer(statements -> restored.column(command.limit(), statements), writes.prefix())
-        .examine(time, order.query(), query -> new SqlCommand(Endpoint.parse(restored.url().hosts().getFirst()), restored.direct(restored.database()), query));
+    return new RestoredServer(
+            statements -> restored.column(command.limit(), statements), writes.prefix())
+        .examine(
+            time,
+            order.query(),
+            query ->
+                new SqlCommand(
+                    Endpoint.parse(restored.url().hosts().getFirst()),
+                    restored.direct(restored.database()),
+                    query));
   }
 
   private void awaitPromotion(UrlRoute restored, Moment deadline) throws IOException {
@@ -107,7 +140,9 @@ record CommandRestore(World world, UrlRoute writes, DatabaseUrl server, DrillCom
         }
       }
       if (world.monotonic().isAfter(deadline)) {
-        throw new Failed("the server at %s was not ready within %s: %s".formatted(restored, DurationText.of(command.limit()), obstacle));
+        throw new Failed(
+            "the server at %s was not ready within %s: %s"
+                .formatted(restored, DurationText.of(command.limit()), obstacle));
       }
       world.sleep(POLL_INTERVAL);
     }

@@ -1,10 +1,10 @@
 package dev.ordeal.live.existing;
-import dev.ordeal.world.World;
-import dev.ordeal.live.sessions.UrlRoute;
-import dev.ordeal.environment.running.Backups;
 
 import dev.ordeal.environment.plan.DrillFault;
+import dev.ordeal.environment.running.Backups;
 import dev.ordeal.environment.running.Operations;
+import dev.ordeal.live.sessions.UrlRoute;
+import dev.ordeal.world.World;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -25,7 +25,8 @@ record DrillCommands(
     String unit,
     Duration deadline,
     Duration limit,
-    Optional<List<String>> storeHealth, Optional<Restore> restore) {
+    Optional<List<String>> storeHealth,
+    Optional<Restore> restore) {
   /**
    * The command that restores a backup into a server of its own.
    *

@@ -1,9 +1,6 @@
 package dev.ordeal.live.existing;
-import dev.ordeal.environment.running.Alerts;
-import dev.ordeal.environment.AlertSource;
-import dev.ordeal.live.alerts.PrometheusApi;
-import dev.ordeal.environment.running.Backups;
 
+import dev.ordeal.environment.AlertSource;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.ServicePorts;
@@ -15,6 +12,8 @@ import dev.ordeal.environment.plan.EffectiveSettings;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.LinkList;
 import dev.ordeal.environment.running.Access;
+import dev.ordeal.environment.running.Alerts;
+import dev.ordeal.environment.running.Backups;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.environment.running.FaultUnavailable;
 import dev.ordeal.environment.running.Faults;
@@ -24,6 +23,7 @@ import dev.ordeal.environment.running.Sessions;
 import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.SafetyFact;
 import dev.ordeal.live.LiveStores;
+import dev.ordeal.live.alerts.PrometheusApi;
 import dev.ordeal.live.application.SqlCommand;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.operations.PatroniManager;
@@ -104,7 +104,9 @@ public final class ExistingEnvironment implements Environment {
             location.systemIdentifier(),
             writes.url(),
             location.reads(),
-            location.members(), List.of(), Optional.empty());
+            location.members(),
+            List.of(),
+            Optional.empty());
     return new ExistingEnvironment(
         plan, world, cluster, writes, record, drill, Optional.of(location));
   }
@@ -377,7 +379,9 @@ public final class ExistingEnvironment implements Environment {
 
   @Override
   public Backups backups() {
-    return drill.flatMap(each -> each.backups(world, tables.route())).orElseGet(Environment.super::backups);
+    return drill
+        .flatMap(each -> each.backups(world, tables.route()))
+        .orElseGet(Environment.super::backups);
   }
 
   @Override
@@ -408,7 +412,8 @@ public final class ExistingEnvironment implements Environment {
                                 Endpoint.parse(member.postgresql()),
                                 each.health.direct().database())));
     return Stream.of(
-            JournaledDrill.secretVariables().stream(), Stream.ofNullable(System.getenv(PrometheusApi.VARIABLE)),
+            JournaledDrill.secretVariables().stream(),
+            Stream.ofNullable(System.getenv(PrometheusApi.VARIABLE)),
             tables.route().passwords().stream(),
             reads.passwords().stream(),
             ofNodes)

@@ -1,6 +1,4 @@
 package dev.ordeal.live.existing;
-import java.time.Duration;
-import dev.ordeal.environment.plan.DatabaseUrl;
 
 import static dev.ordeal.live.existing.DrillKeys.DEADLINE;
 import static dev.ordeal.live.existing.DrillKeys.IDENTIFIER;
@@ -11,6 +9,7 @@ import static dev.ordeal.live.existing.DrillKeys.matching;
 
 import com.google.common.net.HostAndPort;
 import dev.ordeal.environment.plan.ClusterForm;
+import dev.ordeal.environment.plan.DatabaseUrl;
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.MemberNames;
 import dev.ordeal.live.existing.DrillKeys.Permission;
@@ -22,6 +21,7 @@ import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Shapes;
 import dev.ordeal.yaml.Values;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +74,10 @@ public final class ExistingForm implements ClusterForm {
       Field.optional(
           "unit", matching("\\w[\\w@.:-]*", "patroni"), "The systemd service of the agent.");
   private static final Field<String> RESTORE_RUN =
-      Field.required("run", Scalars.TEXT, "The shell command that restores the latest backup, and starts its server.");
+      Field.required(
+          "run",
+          Scalars.TEXT,
+          "The shell command that restores the latest backup, and starts its server.");
   private static final Field<DatabaseUrl> RESTORED =
       Field.required("server", WRITES.shape(), "The URL of that server.");
   private static final Field<Duration> RESTORE_LIMIT =
@@ -83,7 +86,10 @@ public final class ExistingForm implements ClusterForm {
           Scalars.milliseconds("a restore", Duration.ofSeconds(1), Duration.ofHours(24)),
           "How long it may take until that server accepts queries. Default: 1h.");
   private static final Field<Values> RESTORE =
-      Field.optional("restore", Form.of("`restore`", RESTORE_RUN, RESTORED, RESTORE_LIMIT), "How the promise `backup-restores` gets a restored server.");
+      Field.optional(
+          "restore",
+          Form.of("`restore`", RESTORE_RUN, RESTORED, RESTORE_LIMIT),
+          "How the promise `backup-restores` gets a restored server.");
 
   private static final DrillKeys.Permissions FAULTS =
       new DrillKeys.Permissions(DrillFault.ON_HOSTS, ExistingForm::permission, DrillFault::risk);
@@ -102,7 +108,9 @@ public final class ExistingForm implements ClusterForm {
               SSH,
               UNIT,
               DEADLINE,
-              LIMIT, FAULTS.field, RESTORE),
+              LIMIT,
+              FAULTS.field,
+              RESTORE),
           "A cluster that already runs.");
 
   private enum Shipped {
@@ -137,7 +145,8 @@ public final class ExistingForm implements ClusterForm {
         existing.need(WRITES),
         existing.get(READS),
         members,
-        FAULTS.allowed(existing), existing.get(RESTORE).map(restore -> restore.need(RESTORED)));
+        FAULTS.allowed(existing),
+        existing.get(RESTORE).map(restore -> restore.need(RESTORED)));
   }
 
   static DrillCommands commands(Path file, Values existing) {
@@ -156,12 +165,20 @@ public final class ExistingForm implements ClusterForm {
         existing.get(DEADLINE, DrillKeys.USUAL_DEADLINE),
         existing.get(LIMIT, DrillKeys.USUAL_LIMIT),
         existing.get(STORE_HEALTH),
-        existing.get(RESTORE).map(restore -> new DrillCommands.Restore(file.toAbsolutePath().normalize(), restore.need(RESTORE_RUN), restore.get(RESTORE_LIMIT, Duration.ofHours(1)))));
+        existing
+            .get(RESTORE)
+            .map(restore ->
+                new DrillCommands.Restore(
+                    file.toAbsolutePath().normalize(),
+                    restore.need(RESTORE_RUN),
+                    restore.get(RESTORE_LIMIT, Duration.ofHours(1)))));
   }
 
   @Override
   public boolean isCommand(List<String> keys) {
-    return FAULTS.isCommand(keys) || keys.indexOf(SSH.name()) == 1 || (keys.contains(RESTORE.name()) && keys.contains(RESTORE_RUN.name()));
+    return FAULTS.isCommand(keys)
+        || keys.indexOf(SSH.name()) == 1
+        || (keys.contains(RESTORE.name()) && keys.contains(RESTORE_RUN.name()));
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.ordeal.live.existing;
-import com.fasterxml.jackson.annotation.JsonInclude;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.drill.DrillTarget;
 import dev.ordeal.environment.drill.Drillable;
@@ -30,7 +30,9 @@ public record ExistingPlan(
     DatabaseUrl writes,
     Optional<DatabaseUrl> reads,
     SortedMap<String, MemberEndpoints> members,
-    List<DrillFault> allowed, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DatabaseUrl> restored) implements Drillable {
+    List<DrillFault> allowed,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DatabaseUrl> restored)
+    implements Drillable {
   /** Stands for whichever server the route leads to, if no member is known. */
   public static final NodeName ANY_SERVER = new NodeName("database");
 

@@ -1,8 +1,8 @@
 package dev.ordeal.live.existing;
-import dev.ordeal.environment.running.Backups;
 
 import dev.ordeal.environment.plan.DrillFault;
 import dev.ordeal.environment.plan.EnvironmentPlan;
+import dev.ordeal.environment.running.Backups;
 import dev.ordeal.environment.running.Environment;
 import dev.ordeal.environment.running.Operations;
 import dev.ordeal.live.sessions.UrlRoute;
@@ -70,7 +70,9 @@ final class HostDrill extends JournaledDrill implements DrillActions, TableRecor
 
   @Override
   public Optional<Backups> backups(World world, UrlRoute writes) {
-    return commands.restore().map(command -> new CommandRestore(world, writes, plan.restored().orElseThrow(), command));
+    return commands
+        .restore()
+        .map(command -> new CommandRestore(world, writes, plan.restored().orElseThrow(), command));
   }
 
   @Override

@@ -41,7 +41,11 @@ record HostTarget(ExistingPlan cluster, Path file, DrillCommands commands) imple
   @Override
   public List<String> additions() {
     return cluster.restored().stream()
-        .map(server -> "If a scenario promises `backup-restores`, your command under `existing.restore` is run, which replaces the server at " + server + ".")
+        .map(server ->
+            "If a scenario promises `backup-restores`, your command under `existing.restore` is"
+                + " run, which replaces the server at "
+                + server
+                + ".")
         .toList();
   }
 

@@ -181,7 +181,8 @@ record PodCutting(PodCluster cluster, JobSettings settings, DrillFault kind, Sup
         Patience.await(settings.limit(), () -> knownState(entry))
             .orElseThrow(() ->
                 new IOException(
-                    "the kubelet does not tell whether its rules exist; they have no effect after the `deadline`"));
+                    "the kubelet does not tell whether its rules exist; they have no effect after"
+                        + " the `deadline`"));
     if (state.has("running")) {
       ApiServer.Output output =
           cluster

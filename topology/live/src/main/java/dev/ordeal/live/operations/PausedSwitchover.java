@@ -1,26 +1,30 @@
 package dev.ordeal.live.operations;
-import dev.ordeal.live.sessions.Sql;
-import dev.ordeal.world.TaskGroup;
-import java.util.concurrent.atomic.AtomicReference;
-import java.sql.SQLException;
-import java.util.Optional;
-import java.util.function.Supplier;
-import dev.ordeal.world.World;
+
 import dev.ordeal.environment.running.Operations;
-import dev.ordeal.live.sessions.SingleStatement;
-import dev.ordeal.world.Task;
-import dev.ordeal.world.Moment;
-import java.time.Duration;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.live.sessions.SingleStatement;
+import dev.ordeal.live.sessions.Sql;
+import dev.ordeal.world.Moment;
+import dev.ordeal.world.Task;
+import dev.ordeal.world.TaskGroup;
+import dev.ordeal.world.World;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * Makes a switchover with a paused PgBouncer, as a script must under an agent that does not pause it.
+ * Makes a switchover with a paused PgBouncer, as a script must under an agent that does not pause
+ * it.
  *
- * @param console the login to the admin console at {@code pooler}
+ * @param console sends a command to the admin console, and returns any error
  * @param route where the pooler reaches the primary
  */
-public record PausedSwitchover(World world, Endpoint pooler, Login console, Endpoint route, Login login) {
+public record PausedSwitchover(
+    World world, Function<String, Optional<String>> console, Endpoint route, Login login) {
   private static final Duration LIMIT = Duration.ofSeconds(2);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -34,13 +38,17 @@ public record PausedSwitchover(World world, Endpoint pooler, Login console, Endp
     TaskGroup group = world.group("switchover");
     try {
       Optional<Task> asking = Optional.empty();
-      Optional<String> failure = before.isEmpty() ? Optional.of("its route leads to no primary") : send("PAUSE");
+      Optional<String> failure =
+          before.isEmpty() ? Optional.of("its route leads to no primary") : send("PAUSE");
       if (failure.isEmpty()) {
         asking = Optional.of(group.spawn("request", () -> answer.set(request.get())));
         Moment deadline = world.monotonic().plus(limit);
         for (int inARow = 0; inARow < SESSIONS_IN_A_ROW && world.monotonic().isBefore(deadline); ) {
           boolean isOver = asking.get().isDone();
-          inARow = primary().filter(now -> isOver || !before.equals(Optional.of(now))).isPresent() ? inARow + 1 : 0;
+          inARow =
+              primary().filter(now -> isOver || !before.equals(Optional.of(now))).isPresent()
+                  ? inARow + 1
+                  : 0;
           if (inARow == 0) {
             world.sleep(POLL_INTERVAL);
           }
@@ -62,7 +70,8 @@ public record PausedSwitchover(World world, Endpoint pooler, Login console, Endp
   /** The start time of the primary to which the route leads. */
   private Optional<String> primary() {
     try {
-      return SingleStatement.execute(route, login, "select " + Sql.START_TIME + " where not pg_is_in_recovery()", LIMIT);
+      return SingleStatement.execute(
+          route, login, "select " + Sql.START_TIME + " where not pg_is_in_recovery()", LIMIT);
     } catch (SQLException e) {
       return Optional.empty();
     }
@@ -70,12 +79,7 @@ public record PausedSwitchover(World world, Endpoint pooler, Login console, Endp
 
   /** Returns the error. */
   private Optional<String> send(String command) {
-    try {
-      SingleStatement.execute(pooler, console, command, LIMIT);
-      return Optional.empty();
-    } catch (SQLException e) {
-      // In a cluster with both agents, a reference agent resumes it too.
-      return Optional.of(String.valueOf(e.getMessage())).filter(error -> !error.contains("not paused"));
-    }
+    // In a cluster with both agents, a reference agent resumes it too.
+    return console.apply(command).filter(error -> !error.contains("not paused"));
   }
 }

@@ -1,6 +1,4 @@
 package dev.ordeal.live.sessions;
-import java.util.Map;
-import java.util.HashMap;
 
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.sessions.JdbcConnector.Login;
@@ -12,7 +10,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -69,7 +69,11 @@ final class HostList {
   HostList with(Map<String, String> more) {
     Map<String, String> all = new HashMap<>(login.properties());
     all.putAll(more);
-    return new HostList(hosts, target, new Login(login.database(), login.user(), login.password(), all, login.admission()), endsSearch);
+    return new HostList(
+        hosts,
+        target,
+        new Login(login.database(), login.user(), login.password(), all, login.admission()),
+        endsSearch);
   }
 
   /**

@@ -27,8 +27,6 @@ record JdbcChangeStream(Connection connection, String slot) implements ChangeStr
   private static final Pattern APPEND =
       Pattern.compile("writer\\[text]:'([^']*)' number\\[bigint]:(\\d+)");
 
-  
-
   @Override
   public Batch read(Duration limit) throws SessionFailure {
     List<Append> appends = new ArrayList<>();

@@ -74,14 +74,21 @@ public final class JdbcSessions implements Sessions {
         new ServingNodes(
             addresses::memberAt, plan.nodes(), node -> startTime(addresses, node, login));
     Optional<SlotAccess> slots =
-        consumer.map(own -> new SlotAccess(() -> toSlots(new Route(plan, addresses, own, Optional.empty(), nodes))));
+        consumer.map(own ->
+            new SlotAccess(
+                () -> toSlots(new Route(plan, addresses, own, Optional.empty(), nodes))));
     return new Route(plan, addresses, login, slots, nodes).sessions(0, addresses::listen);
   }
 
   /** A stream passes by a pooler in front, which could never be paused otherwise. */
   private static HostList toSlots(Route route) {
     return route.plan.frontPooler().isPresent()
-        ? new HostList(route.plan.route().writes(route.plan.nodes()).stream().map(route.addresses::listen).toList(), Target.ANY, route.login)
+        ? new HostList(
+            route.plan.route().writes(route.plan.nodes()).stream()
+                .map(route.addresses::listen)
+                .toList(),
+            Target.ANY,
+            route.login)
         : route.sessions(0, route.addresses::listen).sessions.hostsOf.apply(new Entry.Primary());
   }
 
@@ -132,7 +139,8 @@ public final class JdbcSessions implements Sessions {
       EnvironmentPlan plan,
       Addresses addresses,
       Login login,
-      Optional<SlotAccess> slots, ServingNodes nodes) {
+      Optional<SlotAccess> slots,
+      ServingNodes nodes) {
     boolean hasClientAddresses() {
       return plan.readLinks().stream().anyMatch(link -> ClientAddresses.areSentOn(plan, link));
     }
@@ -162,7 +170,9 @@ public final class JdbcSessions implements Sessions {
   private record OfRoute(Route route, JdbcSessions sessions) implements Sessions {
     @Override
     public ChangeStream openChangeStream(String slot, Duration limit) throws SessionFailure {
-      return route.slots.isEmpty() ? Sessions.super.openChangeStream(slot, limit) : route.slots.get().open(slot, limit);
+      return route.slots.isEmpty()
+          ? Sessions.super.openChangeStream(slot, limit)
+          : route.slots.get().open(slot, limit);
     }
 
     @Override

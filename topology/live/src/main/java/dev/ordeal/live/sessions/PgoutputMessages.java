@@ -1,16 +1,20 @@
 package dev.ordeal.live.sessions;
-import java.util.HashSet;
-import java.util.ArrayList;
-import dev.ordeal.environment.running.ChangeStream;
-import java.io.ByteArrayOutputStream;
-import java.util.Set;
-import dev.ordeal.names.Lsn;
-import java.nio.ByteBuffer;
-import java.util.Optional;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 
-/** Collects the committed appends from the messages of {@code pgoutput}, in version 1 of its protocol. */
+import dev.ordeal.environment.running.ChangeStream;
+import dev.ordeal.names.Lsn;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Collects the committed appends from the messages of {@code pgoutput}, in version 1 of its
+ * protocol.
+ */
 final class PgoutputMessages {
   private static final int WRITER = 1;
   private static final int NUMBER = 2;

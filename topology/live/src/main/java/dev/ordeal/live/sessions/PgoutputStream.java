@@ -1,24 +1,30 @@
 package dev.ordeal.live.sessions;
-import java.util.List;
-import java.sql.Connection;
+
 import dev.ordeal.environment.running.ChangeStream;
-import dev.ordeal.names.Lsn;
-import java.sql.SQLException;
-import dev.ordeal.evidence.ClientOutcome;
-import java.util.Map;
-import java.nio.ByteBuffer;
-import java.time.Duration;
 import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.names.Lsn;
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.postgresql.PGConnection;
 import org.postgresql.replication.LogSequenceNumber;
 import org.postgresql.replication.PGReplicationStream;
-import org.postgresql.PGConnection;
 
 /**
  * Streams a slot with the plugin {@code pgoutput}, as a subscription or Debezium does.
  *
  * @param queries a session on the same route, which tells where the WAL ends
  */
-record PgoutputStream(Connection queries, Connection replication, PGReplicationStream stream, PgoutputMessages messages) implements ChangeStream {
+record PgoutputStream(
+    Connection queries,
+    Connection replication,
+    PGReplicationStream stream,
+    PgoutputMessages messages)
+    implements ChangeStream {
   static final String PUBLICATION = "ordeal";
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
@@ -26,8 +32,11 @@ record PgoutputStream(Connection queries, Connection replication, PGReplicationS
   /**
    * @param published the position of the publication, before which the plugin would fail
    */
-  static ChangeStream open(Connection queries, HostList hosts, String slot, Lsn published, Duration limit) throws SQLException {
-    Connection replication = hosts.with(Map.of("replication", "database", "preferQueryMode", "simple")).open(limit);
+  static ChangeStream open(
+      Connection queries, HostList hosts, String slot, Lsn published, Duration limit)
+      throws SQLException {
+    Connection replication =
+        hosts.with(Map.of("replication", "database", "preferQueryMode", "simple")).open(limit);
     try (var _ = JdbcDeadlines.after(limit, replication)) {
       PGReplicationStream stream =
           replication
@@ -53,7 +62,12 @@ record PgoutputStream(Connection queries, Connection replication, PGReplicationS
   public Batch read(Duration limit) throws SessionFailure {
     try (var _ = JdbcDeadlines.after(limit.multipliedBy(2), replication)) {
       long deadlineNs = System.nanoTime() + limit.toNanos();
-      long target = Lsn.parse(SingleStatement.column(queries, List.of("select pg_current_wal_flush_lsn()"), limit).getFirst()).bytes();
+      long target =
+          Lsn.parse(
+                  SingleStatement.column(
+                          queries, List.of("select pg_current_wal_flush_lsn()"), limit)
+                      .getFirst())
+              .bytes();
       while (System.nanoTime() - deadlineNs < 0) {
         ByteBuffer message = stream.readPending();
         if (message != null) {
@@ -69,7 +83,8 @@ record PgoutputStream(Connection queries, Connection replication, PGReplicationS
       }
       Batch batch = messages.take(false);
       if (batch.end().isEmpty()) {
-        throw new SessionFailure(ClientOutcome.DEFINITE, ClientErrors.TIMEOUT, "the stream is silent", null);
+        throw new SessionFailure(
+            ClientOutcome.DEFINITE, ClientErrors.TIMEOUT, "the stream is silent", null);
       }
       return batch;
     } catch (SQLException e) {

@@ -1,15 +1,16 @@
 package dev.ordeal.live.sessions;
-import java.util.List;
-import java.sql.Connection;
+
 import dev.ordeal.environment.running.ChangeStream;
-import java.sql.SQLException;
-import dev.ordeal.names.Lsn;
-import java.util.Optional;
-import java.sql.PreparedStatement;
-import java.util.function.Supplier;
-import java.sql.ResultSet;
-import java.time.Duration;
 import dev.ordeal.environment.running.SessionFailure;
+import dev.ordeal.names.Lsn;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Opens the logical slots of one cluster, each in the way that its plugin needs. */
 final class SlotAccess {
@@ -26,7 +27,12 @@ final class SlotAccess {
   ChangeStream open(String slot, Duration limit) throws SessionFailure {
     Connection connection = connect(limit);
     try {
-      if (!query(connection, "select plugin from pg_replication_slots where slot_name = ?", slot, limit).equals(Optional.of("pgoutput"))) {
+      if (!query(
+              connection,
+              "select plugin from pg_replication_slots where slot_name = ?",
+              slot,
+              limit)
+          .equals(Optional.of("pgoutput"))) {
         return new JdbcChangeStream(connection, slot);
       }
       publish(connection, limit);
@@ -42,8 +48,9 @@ final class SlotAccess {
       publish(connection, limit);
       query(
           connection,
-          "select pg_create_logical_replication_slot(name, 'pgoutput', failover => true) from cast(? as name) as name"
-              + " where name not in (select slot_name from pg_replication_slots)",
+          "select pg_create_logical_replication_slot(name, 'pgoutput', failover => true) from"
+              + " cast(? as name) as name where name not in (select slot_name from"
+              + " pg_replication_slots)",
           slot,
           limit);
     } catch (SQLException e) {
@@ -53,9 +60,20 @@ final class SlotAccess {
 
   /** It has no updates, which would fail on tables without a key. */
   private void publish(Connection connection, Duration limit) throws SQLException {
-    if (query(connection, "select pubname from pg_publication where pubname = ?", PgoutputStream.PUBLICATION, limit).isEmpty()) {
-      String create = "create publication %s for all tables with (publish = 'insert, truncate')".formatted(PgoutputStream.PUBLICATION);
-      published = Lsn.parse(SingleStatement.column(connection, List.of(create, "select pg_current_wal_flush_lsn()"), limit).getFirst());
+    if (query(
+            connection,
+            "select pubname from pg_publication where pubname = ?",
+            PgoutputStream.PUBLICATION,
+            limit)
+        .isEmpty()) {
+      String create =
+          "create publication %s for all tables with (publish = 'insert, truncate')"
+              .formatted(PgoutputStream.PUBLICATION);
+      published =
+          Lsn.parse(
+              SingleStatement.column(
+                      connection, List.of(create, "select pg_current_wal_flush_lsn()"), limit)
+                  .getFirst());
     }
   }
 
@@ -67,7 +85,8 @@ final class SlotAccess {
     }
   }
 
-  private static Optional<String> query(Connection connection, String sql, String value, Duration limit) throws SQLException {
+  private static Optional<String> query(
+      Connection connection, String sql, String value, Duration limit) throws SQLException {
     try (var _ = JdbcDeadlines.after(limit, connection);
         PreparedStatement statement = connection.prepareStatement(sql)) {
       statement.setString(1, value);

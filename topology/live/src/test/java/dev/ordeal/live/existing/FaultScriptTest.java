@@ -181,7 +181,8 @@ class FaultScriptTest {
         "patroni",
         Duration.ofSeconds(2),
         limit,
-        Optional.empty(), Optional.empty());
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static ExistingPlan plan(Optional<String> systemIdentifier) {
@@ -191,6 +192,7 @@ class FaultScriptTest {
         DatabaseUrl.parse("host=db1"),
         Optional.empty(),
         new TreeMap<>(),
-        List.of(), Optional.empty());
+        List.of(),
+        Optional.empty());
   }
 }

@@ -60,7 +60,8 @@ class RunningClusterTest {
                 DatabaseUrl.parse("host=db1"),
                 Optional.empty(),
                 members,
-                List.of(), Optional.empty()),
+                List.of(),
+                Optional.empty()),
             List.of());
     List<NodeName> nodes = members.keySet().stream().map(NodeName::new).toList();
 
@@ -118,7 +119,8 @@ class RunningClusterTest {
             DatabaseUrl.parse("host=shop"),
             Optional.empty(),
             members,
-            List.of(), Optional.empty());
+            List.of(),
+            Optional.empty());
     var pods = new MemberAddresses(cluster, List.of(), true);
 
     assertThat(new MemberAddresses(cluster, List.of()).memberAt("198.18.0.1")).isEmpty();

@@ -36,7 +36,9 @@ public record Capabilities(Set<Capability> supported, String unsupported, String
           Capability.QUORUM_MODE,
           Capability.NO_OUTSIDE_STORE,
           Capability.REST_API,
-          Capability.SWITCHOVER, Capability.ROLLING_RESTART, Capability.REFERENCE_AGENT);
+          Capability.SWITCHOVER,
+          Capability.ROLLING_RESTART,
+          Capability.REFERENCE_AGENT);
 
   /** Of members that Ordeal starts and removes. */
   private static final Set<Capability> OF_STARTED_MEMBERS =
@@ -87,7 +89,12 @@ public record Capabilities(Set<Capability> supported, String unsupported, String
                   Capability.SECURITY,
                   Capability.ACCESS_CONTROL,
                   Capability.OWN_PROXY,
-                  Capability.POOLER, Capability.NODE_POOLERS, Capability.BACKUPS, Capability.RESTORE, Capability.ALERTS, Capability.CONSUL_AGENTS,
+                  Capability.POOLER,
+                  Capability.NODE_POOLERS,
+                  Capability.BACKUPS,
+                  Capability.RESTORE,
+                  Capability.ALERTS,
+                  Capability.CONSUL_AGENTS,
                   Capability.NAMED_PEERS,
                   Capability.PROXY_PROTOCOL));
 
@@ -111,7 +118,12 @@ public record Capabilities(Set<Capability> supported, String unsupported, String
               OF_ANY_CLUSTER,
               "is refused on a cluster that already runs",
               "use an environment in containers")
-          .and(EnumSet.of(Capability.RUNNING_CLUSTER, Capability.PATRONI, Capability.RESTORE, Capability.ALERTS));
+          .and(
+              EnumSet.of(
+                  Capability.RUNNING_CLUSTER,
+                  Capability.PATRONI,
+                  Capability.RESTORE,
+                  Capability.ALERTS));
 
   /** These, and {@code more}. */
   public Capabilities and(Set<Capability> more) {
@@ -151,7 +163,7 @@ public record Capabilities(Set<Capability> supported, String unsupported, String
       case FAILSAFE_MODE -> agent.isOn("failsafe_mode");
       case FAST_FAILOVER -> agent.isOn(FastFailoverSetting.NAME);
       case ARCHIVE, BACKUPS, RESTORE -> plan.hasArchive();
- case ROLLING_RESTART -> hasRestApi(plan) || plan.offers(Capability.KUBERNETES);
+      case ROLLING_RESTART -> hasRestApi(plan) || plan.offers(Capability.KUBERNETES);
       case REST_API -> hasRestApi(plan);
       // Only the running nodes show whether another agent is repmgr.
       case SWITCHOVER -> agent.kinds().contains(Kind.OTHER) || hasRestApi(plan);
@@ -169,7 +181,7 @@ public record Capabilities(Set<Capability> supported, String unsupported, String
       case SEVERAL_PROXIES -> plan.proxyNames().size() > 1;
       case DIRECT_ROUTE -> plan.proxyNames().isEmpty();
       case POOLER -> plan.pooler().isPresent();
- case NODE_POOLERS -> plan.nodePooler().isPresent();
+      case NODE_POOLERS -> plan.nodePooler().isPresent();
       case VIRTUAL_ADDRESS -> plan.virtualAddress().isPresent();
       case PROXY_PROTOCOL ->
           plan.route().proxies().stream().anyMatch(proxy -> proxy.options().proxyProtocol());

@@ -1,12 +1,11 @@
 package dev.ordeal.environment.plan;
-import dev.ordeal.yaml.LocatedNode;
-import java.util.Map;
 
 import dev.ordeal.environment.configuration.ImportedFiles;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
 import dev.ordeal.yaml.Located;
+import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Shapes;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
@@ -169,10 +169,16 @@ final class EnvironmentForm {
       Field.optional(
           "archive",
           Shapes.either(
-              node -> node instanceof LocatedNode.Scalar word && word.text().toLowerCase(Locale.ROOT).startsWith("pg"),
-              Scalars.oneOf("a kind of archive", new LinkedHashMap<>(Map.of("pgbackrest", Optional.of(ARCHIVE_COMMAND + " pgbackrest")))),
+              node ->
+                  node instanceof LocatedNode.Scalar word
+                      && word.text().toLowerCase(Locale.ROOT).startsWith("pg"),
+              Scalars.oneOf(
+                  "a kind of archive",
+                  new LinkedHashMap<>(
+                      Map.of("pgbackrest", Optional.of(ARCHIVE_COMMAND + " pgbackrest")))),
               Scalars.SWITCH.map(on -> Optional.of(ARCHIVE_COMMAND).filter(_ -> on))),
-          "Whether the nodes archive WAL to a shared volume, and restore from it; `pgbackrest` does so with that program.");
+          "Whether the nodes archive WAL to a shared volume, and restore from it; `pgbackrest` does"
+              + " so with that program.");
 
   static final Field<String> BASED_ON =
       Field.required(

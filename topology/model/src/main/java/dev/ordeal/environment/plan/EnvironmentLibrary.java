@@ -27,7 +27,8 @@ public final class EnvironmentLibrary {
           "three-nodes-quorum",
           "three-nodes-least-times",
           "three-nodes-failsafe",
-          "three-nodes-check-timeline", "three-nodes-pooler",
+          "three-nodes-check-timeline",
+          "three-nodes-pooler",
           "five-stores",
           "three-nodes-fast-failover");
 

@@ -72,7 +72,9 @@ public record EnvironmentPlan(
 
   /** The proxies, and the pooler in front of them. */
   public List<NodeName> routeMembers() {
-    return Stream.concat(route.members().stream(), frontPooler().stream().map(_ -> PoolerPlan.MEMBER)).toList();
+    return Stream.concat(
+            route.members().stream(), frontPooler().stream().map(_ -> PoolerPlan.MEMBER))
+        .toList();
   }
 
   /** Whether {@code wal_log_hints} is on, as both agents set it by default. */

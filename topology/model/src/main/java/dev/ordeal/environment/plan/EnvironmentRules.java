@@ -87,8 +87,8 @@ final class EnvironmentRules {
       return;
     }
     checkAddresses(plan, file, problems);
- plan.pooler().ifPresent(pooler -> pooler.check(plan, file, problems));
- new StoreRules(plan, file, problems).check();
+    plan.pooler().ifPresent(pooler -> pooler.check(plan, file, problems));
+    new StoreRules(plan, file, problems).check();
     if (isReadable(file, AGENT, KIND)) {
       checkKind(plan.agent(), file, problems);
       checkTiming(plan.agent(), file, problems);
@@ -260,8 +260,12 @@ final class EnvironmentRules {
     int proxies = plan.route().members().size();
     int ofClients = proxies * (nodes + (plan.virtualAddress().isPresent() ? proxies : 1)) + nodes;
     int ofPooler = plan.frontPooler().isPresent() ? nodes * 2 + 2 : 0;
- int directions = plan.store().kind().clientAgent().isPresent() ? 2 : 1;
-    return nodes * (nodes - 1) + directions * nodes * members + members * (members - 1) + ofClients + ofPooler;
+    int directions = plan.store().kind().clientAgent().isPresent() ? 2 : 1;
+    return nodes * (nodes - 1)
+        + directions * nodes * members
+        + members * (members - 1)
+        + ofClients
+        + ofPooler;
   }
 
   private static void checkExceptions(EnvironmentPlan plan, Values file, Problems problems) {

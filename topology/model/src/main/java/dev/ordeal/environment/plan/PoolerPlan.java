@@ -1,13 +1,13 @@
 package dev.ordeal.environment.plan;
-import dev.ordeal.yaml.Problems;
-import dev.ordeal.names.NodeName;
-import dev.ordeal.yaml.Values;
-import dev.ordeal.yaml.Position;
-import com.fasterxml.jackson.annotation.JsonInclude;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Form;
+import dev.ordeal.yaml.Position;
+import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
+import dev.ordeal.yaml.Values;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -21,14 +21,24 @@ import java.util.function.UnaryOperator;
  * @param isInFront whether it is the member {@link #MEMBER}
  * @param isNeverPaused whether switchovers leave a pooler in front running
  */
-public record PoolerPlan(Mode mode, int size, boolean restartsOnRoleChange, Duration loginRetry,
-  @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isInFront, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNeverPaused) {
+public record PoolerPlan(
+    Mode mode,
+    int size,
+    boolean restartsOnRoleChange,
+    Duration loginRetry,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isInFront,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNeverPaused) {
   public static final NodeName MEMBER = new NodeName("pooler");
 
   private static final Field<Boolean> IN_FRONT =
-      Field.optional("in-front", Scalars.SWITCH, "Whether one pooler stands between the clients and the proxy, instead of one on each node.");
+      Field.optional(
+          "in-front",
+          Scalars.SWITCH,
+          "Whether one pooler stands between the clients and the proxy, instead of one on each"
+              + " node.");
   private static final Field<Boolean> PAUSE =
-      Field.optional("pause", Scalars.SWITCH, "Whether a pooler in front is paused during a switchover.");
+      Field.optional(
+          "pause", Scalars.SWITCH, "Whether a pooler in front is paused during a switchover.");
 
   private static final Duration USUAL_LOGIN_RETRY = Duration.ofSeconds(15);
 
@@ -62,7 +72,9 @@ public record PoolerPlan(Mode mode, int size, boolean restartsOnRoleChange, Dura
                       values.get(MODE, base.mode),
                       values.get(SIZE, base.size),
                       values.get(RESTART, base.restartsOnRoleChange),
-                      values.get(LOGIN_RETRY, base.loginRetry), values.get(IN_FRONT, base.isInFront), !values.get(PAUSE, !base.isNeverPaused))),
+                      values.get(LOGIN_RETRY, base.loginRetry),
+                      values.get(IN_FRONT, base.isInFront),
+                      !values.get(PAUSE, !base.isNeverPaused))),
           "PgBouncer, on each node or in front of the proxy.");
 
   /** With PgBouncer's default for {@code server_login_retry}. */
@@ -74,14 +86,22 @@ public record PoolerPlan(Mode mode, int size, boolean restartsOnRoleChange, Dura
     Position place = file.positionOf(POOLER);
     if (!isInFront) {
       if (isNeverPaused) {
-        problems.add(place, "only a pooler in front is paused", "add `in-front: on`, or remove `pause`");
+        problems.add(
+            place, "only a pooler in front is paused", "add `in-front: on`, or remove `pause`");
       }
-    } else if (plan.proxyNames().size() != 1 || plan.virtualAddress().isPresent() || plan.security().tls().isPresent()) {
-      problems.add(place, "a pooler in front needs exactly one proxy, and neither `security` nor `virtual-address`", "remove `in-front`, or the other keys");
+    } else if (plan.proxyNames().size() != 1
+        || plan.virtualAddress().isPresent()
+        || plan.security().tls().isPresent()) {
+      problems.add(
+          place,
+          "a pooler in front needs exactly one proxy, and neither `security` nor `virtual-address`",
+          "remove `in-front`, or the other keys");
     } else if (restartsOnRoleChange) {
-      problems.add(place, "a pooler in front belongs to no node", "remove `restart-on-role-change`");
+      problems.add(
+          place, "a pooler in front belongs to no node", "remove `restart-on-role-change`");
     } else if (plan.members().stream().filter(MEMBER::equals).count() > 1) {
-      problems.add(place, "the name `pooler` is that of the pooler in front", "rename the other member");
+      problems.add(
+          place, "the name `pooler` is that of the pooler in front", "rename the other member");
     }
   }
 

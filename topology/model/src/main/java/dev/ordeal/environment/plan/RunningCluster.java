@@ -36,7 +36,7 @@ public non-sealed interface RunningCluster extends EnvironmentKind {
     return switch (capability) {
       case NO_OUTSIDE_STORE, ROUTED_READS -> true;
       case READ_PORT -> takesReads();
- case RESTORE -> restoresBackups();
+      case RESTORE -> restoresBackups();
       default -> EnvironmentKind.super.isConfiguredFor(capability, plan);
     };
   }

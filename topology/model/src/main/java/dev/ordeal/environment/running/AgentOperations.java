@@ -72,7 +72,8 @@ public abstract class AgentOperations implements Operations {
       case Operation.Maintenance(boolean on) ->
           reconfigure(Map.of("pause", on ? "true" : "null"), limit);
       case Operation.RollingRestart _, Operation.UpdateNode _ ->
-          new Answer.OfCommand(false, "the agents have no request for `" + operation.yamlName() + "`");
+          new Answer.OfCommand(
+              false, "the agents have no request for `" + operation.yamlName() + "`");
       case Operation.ReplaceAgent replacement -> replace(replacement, limit);
     };
   }

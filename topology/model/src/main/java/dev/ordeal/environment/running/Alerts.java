@@ -1,10 +1,11 @@
 package dev.ordeal.environment.running;
-import java.io.IOException;
-import java.util.List;
+
 import dev.ordeal.evidence.Event;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.nio.file.Path;
 
 /** Reads the alerts of a Prometheus. */
 public interface Alerts extends AutoCloseable {
@@ -14,7 +15,8 @@ public interface Alerts extends AutoCloseable {
   record Alert(String name, String labels) {}
 
   /** The fields are those of {@link Event.AlertRuleRead}. */
-  record AlertingRule(String name, double forSeconds, Optional<String> error, List<String> absentMetrics) {}
+  record AlertingRule(
+      String name, double forSeconds, Optional<String> error, List<String> absentMetrics) {}
 
   /** The alerts that are pending or firing. */
   SequencedMap<Alert, Event.AlertChanged.State> active() throws IOException;

@@ -1,11 +1,12 @@
 package dev.ordeal.environment.running;
-import java.io.IOException;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.Optional;
+
 import dev.ordeal.evidence.Range;
-import java.time.Duration;
 import dev.ordeal.names.NodeName;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Takes backups of a running environment, and restores them into a server of their own. */
@@ -44,7 +45,8 @@ public interface Backups {
    * @param point empty for the end of the archive
    * @param archivesFirst whether the primary is to archive its current segment before the restore
    */
-  record Order(NodeName primary, Optional<Point> point, boolean archivesFirst, Optional<String> query) {}
+  record Order(
+      NodeName primary, Optional<Point> point, boolean archivesFirst, Optional<String> query) {}
 
   /**
    * The fields are those of {@link Event.RestoreEnded}.
@@ -60,9 +62,20 @@ public interface Backups {
       SortedMap<String, List<Range>> rows) {
     /** A restore that has no result, or a bad one if {@code error} is {@link Failed}. */
     public static Restored after(IOException error, Duration time, Optional<String> archiveFault) {
-      Optional<String> words = Optional.of(String.valueOf(error.getMessage()).strip().replaceAll("\\s+", " ").replaceFirst("\\.$", ""));
+      Optional<String> words =
+          Optional.of(
+              String.valueOf(error.getMessage())
+                  .strip()
+                  .replaceAll("\\s+", " ")
+                  .replaceFirst("\\.$", ""));
       boolean hasFailed = error instanceof Failed;
-      return new Restored(time, words.filter(_ -> hasFailed), words.filter(_ -> !hasFailed), archiveFault, Optional.empty(), new TreeMap<>());
+      return new Restored(
+          time,
+          words.filter(_ -> hasFailed),
+          words.filter(_ -> !hasFailed),
+          archiveFault,
+          Optional.empty(),
+          new TreeMap<>());
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.ordeal.environment.running;
-import dev.ordeal.environment.AlertSource;
-import dev.ordeal.promises.Capability;
 
+import dev.ordeal.environment.AlertSource;
 import dev.ordeal.environment.BackgroundJob;
 import dev.ordeal.environment.Command;
 import dev.ordeal.environment.Database;
@@ -14,6 +13,7 @@ import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.evidence.NotedFact;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +137,8 @@ public interface Environment extends AutoCloseable {
   }
 
   /**
-   * Connects to a Prometheus, or starts it and waits until it evaluates its rules. The caller closes it.
+   * Connects to a Prometheus, or starts it and waits until it evaluates its rules. The caller
+   * closes it.
    *
    * @throws UnsupportedProject if it does not answer, or rejects the rules
    */

@@ -35,7 +35,8 @@ public sealed interface Operation {
    *
    * @param image empty for the same one, or for that with the release {@code patroni}
    */
-  record UpdateNode(NodeName node, Optional<String> image, Optional<String> patroni) implements Operation {
+  record UpdateNode(NodeName node, Optional<String> image, Optional<String> patroni)
+      implements Operation {
     @Override
     public String yamlName() {
       return "rolling-update";

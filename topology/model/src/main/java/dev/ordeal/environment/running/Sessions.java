@@ -23,10 +23,14 @@ public interface Sessions {
 
   /** Creates a {@code pgoutput} slot that PostgreSQL synchronizes to standbys, unless it exists. */
   default void createFailoverSlot(String slot, Duration limit) throws SessionFailure {
-    throw new SessionFailure(ClientOutcome.DEFINITE, "no-login", "no login for replication slots is known", null);
+    throw new SessionFailure(
+        ClientOutcome.DEFINITE, "no-login", "no login for replication slots is known", null);
   }
 
-  /** Connects to the primary to read a slot with the plugin {@code test_decoding} or {@code pgoutput}. */
+  /**
+   * Connects to the primary to read a slot with the plugin {@code test_decoding} or {@code
+   * pgoutput}.
+   */
   default ChangeStream openChangeStream(String slot, Duration limit) throws SessionFailure {
     throw new SessionFailure(
         ClientOutcome.DEFINITE, "no-login", "no login for replication slots is known", null);
