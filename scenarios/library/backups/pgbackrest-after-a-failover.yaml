@@ -1,12 +1,14 @@
 scenario: a backup of pgBackRest is restored across a failover
 about: >-
   The primary of which the backup was taken loses power. The backup must be restorable to a moment on
-  the next timeline, and to the end of the archive.
+  either timeline, and to the end of the archive.
 environment: { based-on: three-nodes, archive: pgbackrest }
 needs: archive
 workload: { writes: 100/s }
 steps:
   - backup: {}
+  - after: 1s
+    restore-point: before-the-failover
   - after: 1s
     power-off: leader
   - expect: { writes: flowing }
@@ -15,5 +17,5 @@ steps:
     restore-point: after-the-failover
   - wait: 1s
 promises:
-  backup-restores: { to: [after-the-failover, latest], within: 60s }
+  backup-restores: { to: [before-the-failover, after-the-failover, latest], within: 60s }
   archive-complete: {}

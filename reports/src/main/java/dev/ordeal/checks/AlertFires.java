@@ -67,22 +67,14 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
         AlertSpan.of(run).stream()
             .filter(each -> name.map(each.name()::equals).orElse(true))
             .toList();
-    // An alert that was pending already would have fired without the fault.
+
     List<AlertSpan> earlier = spans.stream().filter(each -> each.includes(faultNs)).toList();
-    List<AlertSpan> caused =
-        spans.stream()
-            .filter(each -> each.fromNs() > faultNs)
-            .filter(each ->
-                earlier.stream()
-                    .noneMatch(old ->
-                        old.words().equals(each.words())
-                            && old.toNs().equals(Optional.of(each.fromNs()))))
-            .toList();
+    List<AlertSpan> caused = AlertSpan.begunAfter(spans, faultNs);
     Optional<AlertSpan> first = caused.stream().filter(AlertSpan::isFiring).findFirst();
     long dueNs = faultNs + within.toNanos();
     if (first.filter(alert -> alert.fromNs() <= dueNs).isPresent()) {
       findings.witness(sentence(first.get(), faultNs), List.of(), faultNs, first.get().fromNs());
-    } else if (name.isPresent() && caused.isEmpty() && !earlier.isEmpty()) {
+    } else if ((name.isEmpty() || caused.isEmpty()) && !earlier.isEmpty()) {
       findings.gap(earlier.getFirst().words() + " was active before the fault");
     } else if (findings.needAlerts(faultNs, dueNs)) {
       String missed =

@@ -36,8 +36,7 @@ public record AlertsResolve(Duration within) implements Check {
     long healedNs = run.lastHealNs().get();
     long dueNs = healedNs + within.toNanos();
     long faultNs = run.firstFaultNs().orElseThrow();
-    List<AlertSpan> caused =
-        AlertSpan.of(run).stream().filter(each -> each.fromNs() > faultNs).toList();
+    List<AlertSpan> caused = AlertSpan.begunAfter(AlertSpan.of(run), faultNs);
     Optional<AlertSpan> last =
         caused.stream()
             .filter(AlertSpan::isFiring)

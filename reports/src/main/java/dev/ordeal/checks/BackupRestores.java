@@ -80,6 +80,25 @@ public record BackupRestores(
     return findings.verdict(all.stream().map(Measured::sentence).collect(Collectors.joining(". ")));
   }
 
+  /**
+   * Whether the leader changed after the point, and no later write of the former one has survived.
+   */
+  private static boolean mayBeLost(
+      Run run, Event.RestorePointSet point, Optional<FinalLeaderRows> held) {
+    return run.leaders().handovers().stream()
+        .map(handover -> handover.to().fromNs())
+        .filter(changeNs -> changeNs > point.atNs())
+        .findFirst()
+        .filter(changeNs ->
+            run.acknowledgedWrites().stream()
+                .noneMatch(o ->
+                    o.kind() == OperationKind.APPEND
+                        && o.sentNs() > point.atNs()
+                        && o.atNs() < changeNs
+                        && held.filter(rows -> rows.has(o)).isPresent()))
+        .isPresent();
+  }
+
   private record Measured(long timeNs, long ageNs, long missing, String sentence) {}
 
   private Optional<Measured> judge(Run run, Event.RestoreEnded restore, Findings findings) {
@@ -91,6 +110,20 @@ public record BackupRestores(
             findings.violation(
                 subject + " " + words, List.of(), restore.startedNs(), restore.atNs());
     Optional<FinalLeaderRows> held = FinalLeaderRows.of(run);
+    Optional<Event.RestorePointSet> point =
+        run.evidence()
+            .of(Event.RestorePointSet.class)
+            .filter(each -> restore.point().equals(Optional.of(each.name())))
+            .reduce((_, last) -> last);
+    if (restore.failure().isPresent()
+        && cause.isEmpty()
+        && point.filter(set -> mayBeLost(run, set, held)).isPresent()) {
+      findings.gap(
+          subject
+              + " failed, but the next failover may have lost that point: "
+              + restore.failure().get());
+      return Optional.empty();
+    }
     if (restore.failure().isPresent()) {
       broken.accept("failed: " + restore.failure().get() + cause);
       return Optional.empty();
@@ -102,11 +135,6 @@ public record BackupRestores(
               + restore.unknown().orElse("no node held the leader key at the end"));
       return Optional.empty();
     }
-    Optional<Event.RestorePointSet> point =
-        run.evidence()
-            .of(Event.RestorePointSet.class)
-            .filter(each -> restore.point().equals(Optional.of(each.name())))
-            .reduce((_, last) -> last);
     List<Event.ClientOperation> appends =
         Views.filter(
             run.operations(), o -> o.kind() == OperationKind.APPEND && o.value().isPresent());
@@ -143,6 +171,19 @@ public record BackupRestores(
     if (!missing.isEmpty() && !isAllowed) {
       broken.accept(content + cause);
     }
+    if (isAllowed && !missing.isEmpty() && missing.getFirst().equals(wanted.getFirst())) {
+      findings.gap(
+          subject
+              + " lacks even the first write of the run, so its age is unknown; let the run last"
+              + " longer than `losing`");
+    }
+    // What was archived after the workload would be missing after the loss of all nodes.
+    long archiveAgeNs = restore.archiveAgeNs().orElse(0L);
+    if (losing.filter(most -> archiveAgeNs > most.toNanos()).isPresent()) {
+      findings.gap(
+          "The primary had archived nothing for %s when the workload ended, but did before the restore ended"
+              .formatted(DurationText.of(archiveAgeNs)));
+    }
     long surplus =
         appends.stream()
             .filter(isRestored)
@@ -176,7 +217,7 @@ public record BackupRestores(
     return Optional.of(
         new Measured(
             timeNs,
-            ageNs,
+            Math.max(ageNs, archiveAgeNs),
             missing.size(),
             "%s took %s, and %s".formatted(subject, DurationText.of(timeNs), content)));
   }

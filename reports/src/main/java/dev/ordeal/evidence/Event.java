@@ -498,6 +498,8 @@ public sealed interface Event {
    * @param failure why no server came up, or what is corrupt in it
    * @param unknown why Ordeal could not make or examine the restore
    * @param archiveFault what is wrong with the archive, which may explain a bad result
+   * @param archiveAgeNs for a restore of the archive as it is, if the primary went on to archive
+   *     after the workload: for how long it had archived nothing until then
    * @param answer the result of the promise's query
    * @param rows the numbers that the restored server has, by writer
    */
@@ -508,6 +510,7 @@ public sealed interface Event {
       Optional<String> failure,
       Optional<String> unknown,
       Optional<String> archiveFault,
+      Optional<Long> archiveAgeNs,
       Optional<String> answer,
       SortedMap<String, List<Range>> rows)
       implements Event {

@@ -120,4 +120,14 @@ class AlertPromisesTest {
         .containsOnly(Outcome.INCONCLUSIVE);
     assertThat(FIRES.judge(run.build()).words()).contains("refused");
   }
+
+  @Test
+  void an_alert_that_was_pending_before_the_fault_decides_nothing() {
+    readUntil(50);
+    alert(8, State.PENDING);
+    alert(13, State.FIRING);
+    assertThat(List.of(FIRES, new AlertFires(List.of(), TEN), RESOLVES))
+        .extracting(this::outcome)
+        .containsOnly(Outcome.INCONCLUSIVE);
+  }
 }

@@ -36,6 +36,22 @@ class BackupRestoresTest {
 
   private static Evidence restored(
       Optional<String> point, long last, Optional<String> archiveFault) {
+    return restored(point, last, archiveFault, Optional.empty());
+  }
+
+  private static Check losing(long millis) {
+    return new BackupRestores(
+        List.of("latest"),
+        Optional.empty(),
+        Optional.of(Duration.ofMillis(millis)),
+        Optional.empty());
+  }
+
+  private static Evidence restored(
+      Optional<String> point,
+      long last,
+      Optional<String> archiveFault,
+      Optional<Long> archiveAgeNs) {
     return run()
         .add(
             new Event.RestoreEnded(
@@ -45,8 +61,9 @@ class BackupRestoresTest {
                 NONE,
                 NONE,
                 archiveFault,
+                archiveAgeNs,
                 Optional.of("7"),
-                new TreeMap<>(Map.of("w1", List.of(new Range(100, last))))))
+                new TreeMap<>(Map.of("w1", List.of(new Range(1, last))))))
         .build();
   }
 
@@ -74,17 +91,50 @@ class BackupRestoresTest {
 
   @Test
   void losing_allows_for_the_lag_of_an_archive_but_not_for_a_gap() {
-    var lenient =
-        new BackupRestores(
-            List.of("latest"),
-            Optional.empty(),
-            Optional.of(Duration.ofMillis(400)),
-            Optional.empty());
-
+    Check lenient = losing(400);
     assertThat(lenient.judge(restored(NONE, 300, NONE)).outcome()).isEqualTo(Outcome.PASS);
     assertThat(lenient.judge(restored(NONE, 200, NONE)).outcome()).isEqualTo(Outcome.FAIL);
     assertThat(lenient.judge(restored(NONE, 300, Optional.of("gap"))).outcome())
         .isEqualTo(Outcome.FAIL);
+  }
+
+  @Test
+  void a_backup_without_any_write_of_the_run_may_be_of_any_age() {
+    assertThat(losing(60_000).judge(restored(NONE, 1, NONE)).outcome())
+        .isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(losing(400).judge(restored(NONE, 1, NONE)).outcome()).isEqualTo(Outcome.FAIL);
+  }
+
+  @Test
+  void what_is_archived_during_the_restore_does_not_improve_the_recovery_point() {
+    Evidence late = restored(NONE, 800, NONE, Optional.of(600 * MS));
+    assertThat(losing(400).judge(late).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(losing(600).judge(late).outcome()).isEqualTo(Outcome.PASS);
+    assertThat(losing(600).judge(late).figures()).contains(new Figure("recovery point", 0.6, "s"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"550, INCONCLUSIVE", "750, FAIL"})
+  void a_point_that_is_not_reached_breaks_it_only_if_it_has_survived_the_failover(
+      long failover, Outcome outcome) {
+    var failed =
+        new Event.RestoreEnded(
+            1,
+            0,
+            POINT,
+            Optional.of("recovery ended"),
+            NONE,
+            NONE,
+            Optional.empty(),
+            NONE,
+            new TreeMap<>());
+    Evidence evidence =
+        run()
+            .leader(failover, "node2")
+            .rows(1000, "node2", "w1", new Range(100, 800))
+            .add(failed)
+            .build();
+    assertThat(promise("point").judge(evidence).outcome()).isEqualTo(outcome);
   }
 
   @ParameterizedTest
@@ -111,10 +161,26 @@ class BackupRestoresTest {
   void a_failed_restore_breaks_it_and_one_without_a_result_does_not() {
     var failed =
         new Event.RestoreEnded(
-            1, 0, NONE, Optional.of("the backup 1 is damaged"), NONE, NONE, NONE, new TreeMap<>());
+            1,
+            0,
+            NONE,
+            Optional.of("the backup 1 is damaged"),
+            NONE,
+            NONE,
+            Optional.empty(),
+            NONE,
+            new TreeMap<>());
     var unknown =
         new Event.RestoreEnded(
-            1, 0, NONE, NONE, Optional.of("timed out"), NONE, NONE, new TreeMap<>());
+            1,
+            0,
+            NONE,
+            NONE,
+            Optional.of("timed out"),
+            NONE,
+            Optional.empty(),
+            NONE,
+            new TreeMap<>());
 
     assertThat(promise("latest").judge(run().add(failed).build()).outcome())
         .isEqualTo(Outcome.FAIL);

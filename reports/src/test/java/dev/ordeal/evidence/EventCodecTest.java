@@ -118,6 +118,7 @@ class EventCodecTest {
               Optional.empty(),
               Optional.empty(),
               Optional.of("a gap"),
+              Optional.of(5L),
               Optional.of("1"),
               new TreeMap<>(Map.of("w1", List.of(new Range(1, 9))))),
           new Event.AlertsRead(18, Optional.of("refused")),

@@ -83,7 +83,7 @@ public final class Assessor {
   /**
    * @param namesFailures whether the user has listed {@code failures} one by one
    * @param mayLoseCommits whether a drill may be built to lose commits of the cluster's users
-   * @param alerts the absolute path of a file of Prometheus rules, or the URL of a Prometheus
+   * @param alerts the value of a scenario's key {@code alerts}, in JSON
    */
   public record Request(
       RecoveryObjective objective,

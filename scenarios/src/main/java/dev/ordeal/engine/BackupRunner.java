@@ -10,6 +10,7 @@ import dev.ordeal.world.Task;
 import dev.ordeal.world.TaskGroup;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,6 +29,7 @@ final class BackupRunner {
   private final TargetResolver resolver;
   private final Map<String, Backups.Point> points = new TreeMap<>();
   private @Nullable Backups backups;
+  private Optional<Backups.Archiver> atEnd = Optional.empty();
 
   BackupRunner(RunContext run, TargetResolver resolver) {
     this.run = run;
@@ -85,9 +87,29 @@ final class BackupRunner {
         });
   }
 
+  /** Precedes the end of the workload, which stands for the moment of the disaster. */
+  void beforeEnd(BackupRestores promise, NodeName primary) {
+    if (promise.losing().isPresent()) {
+      atEnd = archiver(primary);
+    }
+  }
+
+  private Optional<Backups.Archiver> archiver(NodeName primary) {
+    try {
+      return Optional.of(backups().archiver(primary));
+    } catch (IOException e) {
+      run.note("could not read pg_stat_archiver on %s: %s".formatted(primary, e.getMessage()));
+      return Optional.empty();
+    }
+  }
+
   /** Makes the restores of a promise, except those to points that the steps did not reach. */
   void restore(BackupRestores promise, NodeName primary) {
-    for (String target : promise.points()) {
+    // A restore to a point completes the archive, so it comes after that of the archive as it is.
+    for (String target :
+        promise.points().stream()
+            .sorted(Comparator.comparing(each -> !each.equals(BackupRestores.LATEST)))
+            .toList()) {
       Optional<String> name =
           Optional.of(target).filter(each -> !each.equals(BackupRestores.LATEST));
       Optional<Backups.Point> point = name.map(points::get);
@@ -101,6 +123,21 @@ final class BackupRunner {
         Backups.Restored result =
             interruptibly("the restore to " + target, () -> backups().restore(order));
         long nowNs = run.nowNs();
+        Optional<String> unknown = result.unknown();
+        Optional<Long> archiveAgeNs = Optional.empty();
+        if (!order.archivesFirst()) {
+          Optional<Backups.Archiver> now = archiver(primary);
+          if (atEnd.isEmpty() || now.isEmpty()) {
+            unknown = unknown.or(() -> Optional.of("the state of the archiver is unknown"));
+          } else if (now.get().files() != atEnd.get().files()) {
+            archiveAgeNs = atEnd.get().idle().map(Duration::toNanos);
+            if (archiveAgeNs.isEmpty()) {
+              unknown =
+                  unknown.or(
+                      () -> Optional.of(primary + " archived its first file after the last write"));
+            }
+          }
+        }
         run.recorder()
             .record(
                 new Event.RestoreEnded(
@@ -108,8 +145,9 @@ final class BackupRunner {
                     nowNs - result.time().toNanos(),
                     name,
                     result.failure(),
-                    result.unknown(),
+                    unknown,
                     result.archiveFault(),
+                    archiveAgeNs,
                     result.answer(),
                     result.rows()));
       }

@@ -121,6 +121,7 @@ final class Masking {
               e.failure().map(this::of),
               e.unknown().map(this::of),
               e.archiveFault().map(this::of),
+              e.archiveAgeNs(),
               e.answer().map(this::of),
               e.rows());
       case Event.AlertsRead e -> new Event.AlertsRead(e.atNs(), e.error().map(this::of));

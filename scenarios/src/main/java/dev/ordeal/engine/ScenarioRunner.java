@@ -2,7 +2,6 @@ package dev.ordeal.engine;
 
 import dev.ordeal.checks.BackupRestores;
 import dev.ordeal.checks.ChangesDelivered;
-import dev.ordeal.checks.Check;
 import dev.ordeal.checks.EveryNodeStreamsAgain;
 import dev.ordeal.checks.ServiceRestored;
 import dev.ordeal.engine.RunInterruption.Aborted;
@@ -35,6 +34,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Runs a scenario on a ready environment: warm up, steps, heal everything, settle, collect. An
@@ -419,6 +419,18 @@ final class ScenarioRunner {
       enter(Phase.COLLECT);
       environment.inspect(new Inspection.StealTime(), recorder);
       alerts.ifPresent(AlertWatch::stop);
+      Optional<BackupRestores> restores =
+          scenario.promises().stream()
+              .flatMap(each ->
+                  each instanceof BackupRestores promise ? Stream.of(promise) : Stream.empty())
+              .findFirst()
+              .filter(_ -> hasSettled);
+      restores.ifPresent(promise ->
+          steps
+              .resolver()
+              .cluster()
+              .leader()
+              .ifPresent(primary -> steps.backups().beforeEnd(promise, primary)));
       workload.stop(abortReason.isEmpty() ? this::awaitConsumer : _ -> {});
       application.ifPresent(ApplicationWorkload::stop);
       String shortfall = hasSettled ? background.shortfall() : "";
@@ -435,11 +447,8 @@ final class ScenarioRunner {
         }
         if (hasSettled) {
           inspect();
-          for (Check promise : scenario.promises()) {
-            if (promise instanceof BackupRestores restores && leader.isPresent()) {
-              steps.backups().restore(restores, leader.get());
-            }
-          }
+          restores.ifPresent(
+              promise -> leader.ifPresent(primary -> steps.backups().restore(promise, primary)));
           Inspections.atEnd(scenario).forEach(each -> environment.inspect(each, recorder));
         }
       } else if (isDrill()) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  */
 final class OpenLoop {
   private static final double NANOS = 1e9;
+  private static final Duration END_POLL = Duration.ofMillis(2);
   private final World world;
   private final Recorder clock;
   private final double perSecond;
@@ -26,8 +27,10 @@ final class OpenLoop {
   interface Receiver {
     void due(long dueNs);
 
-    /** No further operation is due. */
-    default void end() {}
+    /** No further operation is due. Called again until it returns that none is waiting. */
+    default boolean end() {
+      return true;
+    }
   }
 
   /**
@@ -54,7 +57,9 @@ final class OpenLoop {
           dispatched++;
           return Optional.of(untilNext(start));
         });
-    stream.end();
+    while (!stream.end()) {
+      world.sleep(END_POLL);
+    }
   }
 
   private Duration untilNext(Moment start) {

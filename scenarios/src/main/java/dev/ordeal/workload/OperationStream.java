@@ -46,17 +46,20 @@ final class OperationStream implements OpenLoop.Receiver {
   public void due(long dueNs) {
     waiting.add(source.due(dueNs));
     dispatch();
-    while (!waiting.isEmpty()
-        && log.nowNs() >= endOfStartUpNs
-        && log.nowNs() - waiting.getFirst().dueNs() > waitLimitNs) {
-      notSent(waiting.removeFirst());
+    if (log.nowNs() >= endOfStartUpNs) {
+      giveUpOverdue();
     }
   }
 
   @Override
-  public void end() {
+  public boolean end() {
     dispatch();
-    while (!waiting.isEmpty()) {
+    giveUpOverdue();
+    return waiting.isEmpty();
+  }
+
+  private void giveUpOverdue() {
+    while (!waiting.isEmpty() && log.nowNs() - waiting.getFirst().dueNs() > waitLimitNs) {
       notSent(waiting.removeFirst());
     }
   }

@@ -213,7 +213,12 @@ public final class Workload {
     idle.ifPresent(IdleClients::stop);
     loops.forEach(OpenLoop::stop);
     longSessions.forEach(LongSessionClient::endOfRun);
-    Moment deadline = world.monotonic().plus(plan.statementLimit()).plus(Duration.ofSeconds(1));
+    Moment deadline =
+        world
+            .monotonic()
+            .plus(plan.queueLimit())
+            .plus(plan.statementLimit())
+            .plus(Duration.ofSeconds(1));
     for (Task task : loopTasks) {
       task.join(deadline.since(world.monotonic()));
     }

@@ -31,6 +31,7 @@ class EveryWordTest {
   private static final Path PODS = RESOURCES.resolve("every-word-pods.yaml");
   private static final Path MAINTENANCE = RESOURCES.resolve("every-word-maintenance.yaml");
   private static final Path DRILL = RESOURCES.resolve("every-word-drill.yaml");
+  private static final Path POOLER = RESOURCES.resolve("every-word-pooler.yaml");
   private static final Path DIRECT = RESOURCES.resolve("every-word-direct.yaml");
 
   /** Each kind of store has timers of its own. */
@@ -59,6 +60,7 @@ class EveryWordTest {
             ENVIRONMENT,
             COPY,
             DIRECT,
+            POOLER,
             EXISTING,
             KUBERNETES,
             PRODUCTION,
@@ -94,6 +96,7 @@ class EveryWordTest {
         List.of(
             COPY,
             DIRECT,
+            POOLER,
             EXISTING,
             KUBERNETES,
             PRODUCTION,

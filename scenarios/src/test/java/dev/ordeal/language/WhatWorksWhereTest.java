@@ -51,6 +51,11 @@ class WhatWorksWhereTest {
         List.of(
             Need.of(new StepAction.Schedule(new StepAction.RestartServer(LEADER), Duration.ZERO))));
     all.put("rolling-restart", List.of(Need.of(new StepAction.RollingRestart())));
+    all.put(
+        "rolling-update",
+        List.of(Need.of(new StepAction.RollingUpdate(Optional.empty(), Optional.empty()))));
+    all.put("backup", List.of(Need.of(new StepAction.TakeBackup())));
+    all.put("restore-point", List.of(Need.of(new StepAction.RestorePoint("before"))));
     all.put("reinitialize", List.of(Need.of(new StepAction.Reinitialize(LEADER))));
     all.put("maintenance", List.of(Need.of(new StepAction.Maintenance(true))));
     all.put(

@@ -8,6 +8,7 @@ import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Pauses the poolers for a switchover, and resumes them when their route leads to a primary again.
@@ -32,10 +33,11 @@ final class PoolerPause {
   private final TaskGroup group;
   private final AgentMessages log;
 
-  /** Counts the requests, so that the end of one does not resume what the next one has paused. */
+  /** Counts this member's pauses; each takes over from the tasks that have not resumed yet. */
   private final AtomicLong generation = new AtomicLong();
 
-  private Optional<Request> request = Optional.empty();
+  /** Written by the cycle alone. */
+  private volatile Optional<Request> request = Optional.empty();
 
   /**
    * @param leader the member that may pause the poolers for it
@@ -52,15 +54,16 @@ final class PoolerPause {
   /**
    * Pauses the poolers.
    *
+   * @param revision that of the request
    * @return to be run once this server has stopped, or is not going to; idempotent
    */
-  Runnable begin() {
+  Runnable begin(long revision) {
     Optional<Duration> longest = longestPause();
     if (longest.isEmpty()) {
       return () -> {};
     }
-    long own = generation.incrementAndGet();
-    Moment deadline = world.monotonic().plus(longest.get());
+    generation.incrementAndGet();
+    var task = new Resumption(revision, longest.get());
     Mailbox<Boolean> stopped = world.mailbox();
     try {
       configured.orElseThrow().pause();
@@ -68,8 +71,8 @@ final class PoolerPause {
       group.spawnDedicated(
           "resume the poolers",
           () -> {
-            stopped.take(deadline.since(world.monotonic()));
-            resume(own, deadline);
+            stopped.take(task.deadline.since(world.monotonic()));
+            task.run();
           });
     }
     return () -> stopped.put(true);
@@ -92,57 +95,78 @@ final class PoolerPause {
     if (earlier.isPresent() || request.isEmpty()) {
       request =
           due.map(each -> new Request(each.revision(), each.leader().or(() -> leader), false));
-      if (request.isPresent()) {
-        generation.incrementAndGet();
-      } else if (earlier.filter(each -> !each.isHandled).isPresent()) {
-        standIn(longest.get());
-      }
+      earlier.filter(each -> !each.isHandled).ifPresent(each -> standIn(each, longest.get()));
     }
     request
         .filter(each -> !each.isHandled && (leader.isEmpty() || !each.leader.equals(leader)))
         .ifPresent(each -> {
           request = Optional.of(new Request(each.revision, each.leader, true));
-          standIn(longest.get());
+          standIn(each, longest.get());
         });
+  }
+
+  boolean isConfigured() {
+    return longestPause().isPresent();
   }
 
   private Optional<Duration> longestPause() {
     return configured.flatMap(Poolers::longestPause);
   }
 
-  private void standIn(Duration longest) {
-    long own = generation.get();
-    Moment deadline = world.monotonic().plus(longest);
+  private void standIn(Request ended, Duration longest) {
+    var task = new Resumption(ended.revision, longest);
     group.spawn(
         "resume the poolers",
         () -> {
           world.sleep(HEAD_START);
-          resume(own, deadline);
+          task.run();
         });
   }
 
-  private void resume(long own, Moment deadline) {
-    Poolers poolers = configured.orElseThrow();
-    int inARow = 0;
-    while (inARow < SESSIONS_IN_A_ROW && generation.get() == own) {
-      if (!world.monotonic().isBefore(deadline)) {
-        log.warning(
-            "pgbouncer.route leads to no primary after pgbouncer.pause_timeout; resuming the"
-                + " poolers anyway");
-        break;
-      }
-      inARow = poolers.leadToPrimary() ? inARow + 1 : 0;
-      if (inARow == 0) {
-        world.sleep(ROUTE_POLL);
+  /** The end of the pause for one request. */
+  private final class Resumption {
+    private final Poolers poolers = configured.orElseThrow();
+    private final BooleanSupplier attempt = poolers.resumption();
+    private final long own = generation.get();
+    private final long revision;
+    private final Moment deadline;
+
+    Resumption(long revision, Duration longest) {
+      this.revision = revision;
+      deadline = world.monotonic().plus(longest);
+    }
+
+    void run() {
+      awaitPrimary();
+      Moment end = world.monotonic().plus(RESUME_LIMIT);
+      while (generation.get() == own && !attempt.getAsBoolean()) {
+        if (world.monotonic().isAfter(end)) {
+          log.error("could not resume PgBouncer; run RESUME on its console");
+          return;
+        }
+        world.sleep(RESUME_POLL);
       }
     }
-    Moment end = world.monotonic().plus(RESUME_LIMIT);
-    while (generation.get() == own && !poolers.resume()) {
-      if (world.monotonic().isAfter(end)) {
-        log.error("could not resume PgBouncer; run RESUME on its console");
-        return;
+
+    private void awaitPrimary() {
+      int inARow = 0;
+      while (inARow < SESSIONS_IN_A_ROW && generation.get() == own) {
+        if (!world.monotonic().isBefore(deadline)) {
+          log.warning(
+              "pgbouncer.pause_timeout has passed; resuming the poolers although pgbouncer.route"
+                  + " may lead to no primary");
+          return;
+        }
+        inARow = !mayBePausedAgain() && poolers.leadToPrimary() ? inARow + 1 : 0;
+        if (inARow == 0) {
+          world.sleep(ROUTE_POLL);
+        }
       }
-      world.sleep(RESUME_POLL);
+    }
+
+    /** Whether a later request is pending, whose leader may have paused the poolers. */
+    private boolean mayBePausedAgain() {
+      return request.filter(each -> each.revision != revision && !each.isHandled).isPresent();
     }
   }
 }

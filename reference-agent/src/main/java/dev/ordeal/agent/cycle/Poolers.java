@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The connection poolers in front of the cluster, which can hold back their clients' requests. */
 public interface Poolers {
@@ -17,6 +18,10 @@ public interface Poolers {
   /** Whether a new session on the way from the poolers to the cluster gets a primary. */
   boolean leadToPrimary();
 
-  /** Harmless for those that are not paused. Returns whether all are known to serve again. */
-  boolean resume();
+  /**
+   * Returns an attempt to resume the poolers that are configured now, which is harmless for those
+   * that are not paused. It returns whether all are known to serve again; a repetition leaves out
+   * those that are.
+   */
+  BooleanSupplier resumption();
 }

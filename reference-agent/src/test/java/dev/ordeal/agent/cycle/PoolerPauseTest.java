@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
@@ -38,9 +39,11 @@ class PoolerPauseTest {
     }
 
     @Override
-    public boolean resume() {
-      isPaused &= !answers;
-      return answers;
+    public BooleanSupplier resumption() {
+      return () -> {
+        isPaused &= !answers;
+        return answers;
+      };
     }
   }
 
@@ -75,7 +78,7 @@ class PoolerPauseTest {
   @Test
   void the_leader_resumes_after_its_stop_and_when_the_route_has_a_primary() {
     simulate((pause, isPausedAfter) -> {
-      Runnable stopped = pause.begin();
+      Runnable stopped = pause.begin(1);
       assertThat(isPausedAfter.test(2)).as("the route still leads to this server").isTrue();
       console.hasPrimary = false;
       stopped.run();
@@ -90,7 +93,7 @@ class PoolerPauseTest {
     simulate((pause, isPausedAfter) -> {
       console.hasPrimary = false;
       console.answers = false;
-      Runnable _ = pause.begin();
+      Runnable _ = pause.begin(1);
       assertThat(isPausedAfter.test(40)).isTrue();
       console.answers = true;
       assertThat(isPausedAfter.test(1)).isFalse();
@@ -126,6 +129,18 @@ class PoolerPauseTest {
       pause.keep(request(2), LEADER);
       console.isPaused = true;
       assertThat(isPausedAfter.test(5)).isTrue();
+    });
+  }
+
+  @Test
+  void a_later_request_that_never_ends_does_not_prolong_the_pause_beyond_its_timeout() {
+    simulate((pause, isPausedAfter) -> {
+      pause.keep(request(1), LEADER);
+      Runnable stopped = pause.begin(1);
+      pause.keep(request(2), LEADER);
+      stopped.run();
+      assertThat(isPausedAfter.test(29)).isTrue();
+      assertThat(isPausedAfter.test(2)).isFalse();
     });
   }
 

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
  * What the user's files tell about the features that have a standard failure of their own.
  *
  * @param archive the value of {@code archive} that gives a copy the user's kind of archive
- * @param alerts a file of Prometheus rules, or the URL of a Prometheus
+ * @param alerts the value of a scenario's key {@code alerts}, in JSON
  */
 public record ClusterFeatures(
     EnvironmentPlan plan, Optional<String> archive, Optional<String> alerts) {
@@ -88,14 +88,10 @@ public record ClusterFeatures(
 
   /** A template with the placeholders of features filled in. */
   String fill(String template) {
-    String source =
-        alerts
-            .map(each -> (each.matches("https?:/.*") ? "prometheus: " : "rules: ") + quoted(each))
-            .orElse("");
     return template
         // A cluster that already runs has its own backups.
         .replace("${BACKUP}", plan.offers(Capability.RUNNING_CLUSTER) ? "wait: 1s" : "backup: {}")
-        .replace("${ALERTS}", source);
+        .replace("${ALERTS}", alerts.orElse(""));
   }
 
   private static String quoted(String text) {

@@ -10,11 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The options of {@code assess} that select the failures and set the recovery objective. */
 public final class AssessOptions {
@@ -59,6 +60,13 @@ public final class AssessOptions {
       description = "Your Prometheus rule file or, for a drill, the URL of your Prometheus.")
   private @Nullable String alerts;
 
+  @Option(
+      names = "--alert-labels",
+      split = ",",
+      paramLabel = "NAME=VALUE",
+      description = "The labels of this cluster's alerts; required with a URL.")
+  private List<String> alertLabels = List.of();
+
   @Option(names = "--no-proof", description = "Gives advice without trying it.")
   private boolean noProof;
 
@@ -83,7 +91,7 @@ public final class AssessOptions {
   /** The same for the same options. */
   public String identity() {
     return Arrays.asList(rto, rpo, quick, only, without, noProof, world, seed)
-        + Objects.toString(alerts, "");
+        + (alerts == null ? "" : alerts + alertLabels);
   }
 
   public Assessor.Request request(boolean mayLoseCommits, List<String> errors) {
@@ -120,17 +128,42 @@ public final class AssessOptions {
         Optional.ofNullable(alerts).map(given -> alertSource(given, errors)));
   }
 
-  private static String alertSource(String given, List<String> errors) {
-    if (given.matches("https?:/.*")) {
-      return given;
+  /** Returns the value of a scenario's key {@code alerts}. */
+  private String alertSource(String given, List<String> errors) {
+    ObjectNode source = JsonMapper.shared().createObjectNode();
+    boolean isUrl = given.matches("https?:/.*");
+    if (isUrl) {
+      if (!given.matches("https?://[^?#@\\s]+")) {
+        errors.add(
+            "--alerts: use a URL without a login or a query; put a login into"
+                + " ORDEAL_PROMETHEUS_AUTHORIZATION");
+      } else if (alertLabels.isEmpty()) {
+        errors.add(
+            "--alerts: your Prometheus also has the alerts of other systems; select this cluster's"
+                + " with an option such as --alert-labels scope=shop");
+      }
+      source.put("prometheus", given);
+    } else {
+      if (!Files.isRegularFile(Path.of(given))) {
+        errors.add(
+            "--alerts: there is no file "
+                + TerminalText.line(given)
+                + "; name a file of Prometheus rules");
+      }
+      source.put("rules", Path.of(given).toAbsolutePath().normalize().toString());
     }
-    if (!Files.isRegularFile(Path.of(given))) {
-      errors.add(
-          "--alerts: there is no file "
-              + TerminalText.line(given)
-              + "; name a file of Prometheus rules");
+    for (String label : alertLabels) {
+      String[] parts = label.split("=", 2);
+      if (parts.length == 2 && parts[0].matches("[a-zA-Z]\\w*")) {
+        source.withObjectProperty(isUrl ? "matching" : "labels").put(parts[0], parts[1]);
+      } else {
+        errors.add(
+            "--alert-labels: invalid label "
+                + TerminalText.line(label)
+                + "; write it as scope=shop");
+      }
     }
-    return Path.of(given).toAbsolutePath().normalize().toString();
+    return source.toString();
   }
 
   private static Optional<Double> seconds(

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.testcontainers.containers.ContainerLaunchException;
 
@@ -54,6 +55,8 @@ public final class EnvironmentContainers implements ContainerSet {
   private final Keepalived keepalived;
   private final World world;
   private final EnvironmentPlan plan;
+
+  private final Map<NodeName, String> updatedImages = new ConcurrentHashMap<>();
 
   /** The stopped containers that nodes had before an update, which are kept for their logs. */
   private final List<MemberContainer> replaced = new CopyOnWriteArrayList<>();
@@ -193,12 +196,18 @@ public final class EnvironmentContainers implements ContainerSet {
     fresh.delayKills(world, "postgres");
     volumes.disk(node).ifPresent(fresh::useDisk);
     members.put(node, fresh);
+    updatedImages.put(node, image);
     try {
       fresh.container().start();
     } catch (ContainerLaunchException e) {
       throw new EnvironmentFailed(
           "could not start " + image + ": " + Throwables.getRootCause(e).getMessage(), e);
     }
+  }
+
+  /** Empty while the node has its first container. */
+  Optional<String> updatedImage(NodeName node) {
+    return Optional.ofNullable(updatedImages.get(node));
   }
 
   boolean hasReplacedNodes() {

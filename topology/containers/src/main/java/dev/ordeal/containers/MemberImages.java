@@ -80,12 +80,17 @@ record MemberImages(EnvironmentPlan plan) {
    *
    * @throws EnvironmentFailed if there is no such image
    */
-  String updated(Operation.UpdateNode update) {
-    String present = node(plan.agent().imageOf(update.node()));
+  String updated(Operation.UpdateNode update, Optional<String> lastUpdate) {
+    String original = node(plan.agent().imageOf(update.node()));
     Optional<DerivedImage> derived =
-        update.patroni().map(release -> version("patroni", present, release));
+        update.patroni().map(release -> version("patroni", original, release));
     derived.ifPresent(StoreImages::buildIfNeeded);
-    String image = update.image().or(() -> derived.map(DerivedImage::name)).orElse(present);
+    String image =
+        update
+            .image()
+            .or(() -> derived.map(DerivedImage::name))
+            .or(() -> lastUpdate)
+            .orElse(original);
     try {
       ContainerEngine.connect().versions(image);
     } catch (EnvironmentFailed missing) {

@@ -96,7 +96,8 @@ final class OwnOperations implements Operations {
       return new Answer.OfCommand(false, "a node that runs keepalived cannot get a new container");
     }
     try {
-      String image = new MemberImages(plan).updated(update);
+      String image =
+          new MemberImages(plan).updated(update, environment.containers().updatedImage(node));
       environment.containers().member(node).stop(STOP_LIMIT);
       links.down(List.of(node));
       environment.containers().replace(node, image);

@@ -14,6 +14,7 @@ import dev.ordeal.world.TaskGroup;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -63,12 +64,23 @@ public final class PgBouncerConsoles implements Poolers {
   @Override
   public void pause() {
     reported.clear();
-    section.get().ifPresent(poolers -> send("PAUSE", poolers, poolers.drainTimeout()));
+    section
+        .get()
+        .ifPresent(
+            poolers -> send("PAUSE", poolers.hosts(), poolers.user(), poolers.drainTimeout()));
   }
 
   @Override
-  public boolean resume() {
-    return section.get().map(poolers -> send("RESUME", poolers, RESUME_LIMIT)).orElse(true);
+  public BooleanSupplier resumption() {
+    Optional<PgBouncerSection> poolers = section.get();
+    if (poolers.isEmpty()) {
+      return () -> true;
+    }
+    List<HostAndPort> remaining = new ArrayList<>(poolers.get().hosts());
+    return () -> {
+      remaining.removeAll(send("RESUME", remaining, poolers.get().user(), RESUME_LIMIT));
+      return remaining.isEmpty();
+    };
   }
 
   @Override
@@ -97,37 +109,32 @@ public final class PgBouncerConsoles implements Poolers {
     }
   }
 
-  /** To all poolers at once; returns whether all have confirmed it. */
-  private boolean send(String command, PgBouncerSection poolers, Duration limit) {
-    var confirmed = new AtomicInteger();
+  /** To all poolers at once; returns those that have confirmed it. */
+  private Set<HostAndPort> send(
+      String command, List<HostAndPort> hosts, ServerUser user, Duration limit) {
+    Set<HostAndPort> confirmed = ConcurrentHashMap.newKeySet();
     List<Task> tasks =
-        poolers.hosts().stream()
+        hosts.stream()
             .map(host ->
                 group.spawnDedicated(
                     command + " " + host,
                     () -> {
-                      if (send(command, host, poolers.user(), limit)) {
-                        confirmed.incrementAndGet();
+                      if (send(command, host, user, limit)) {
+                        confirmed.add(host);
                       }
                     }))
             .toList();
     // Each ends by its own limits, and none may still send its command after this method.
     tasks.forEach(task -> task.join(limit.plus(LOGIN_LIMIT)));
-    return confirmed.get() == tasks.size();
+    return confirmed;
   }
 
   private boolean send(String command, HostAndPort host, ServerUser user, Duration limit) {
     SortedMap<String, String> options = new TreeMap<>(user.options());
-    options.putAll(
-        Map.of(
-            "host",
-            host.host(),
-            "port",
-            "" + host.port(),
-            "dbname",
-            "pgbouncer",
-            "user",
-            user.username().orElse("")));
+    options.put("host", host.host());
+    options.put("port", "" + host.port());
+    options.put("dbname", "pgbouncer");
+    options.put("user", user.username().orElse(""));
     options.put("connect_timeout", "" + LOGIN_LIMIT.toSeconds());
     try {
       PostgresTool.runOrFail(

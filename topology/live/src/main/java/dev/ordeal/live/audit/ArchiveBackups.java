@@ -73,6 +73,11 @@ public final class ArchiveBackups implements Backups {
   }
 
   @Override
+  public Archiver archiver(NodeName primary) throws IOException {
+    return RestoredServer.archiver(server(primary)::column);
+  }
+
+  @Override
   public Restored restore(Order order) {
     var archive =
         new ArchiveAudit(
@@ -91,12 +96,7 @@ public final class ArchiveBackups implements Backups {
       String firstSegment = output(node.run("wal-backup restore " + backup, StoredData.LIMIT));
       Command.Result recovery =
           node.run(
-              "wal-backup recover "
-                  + order
-                      .point()
-                      .map(point -> point.timeline() + " " + point.label())
-                      .orElse("latest"),
-              StoredData.LIMIT);
+              "wal-backup recover " + order.point().map(Point::label).orElse(""), StoredData.LIMIT);
       Duration time = world.monotonic().since(begun);
       fault = archive.fault(chain, firstSegment, order.archivesFirst());
       output(recovery);

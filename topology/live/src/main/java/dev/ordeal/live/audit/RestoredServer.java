@@ -1,7 +1,6 @@
 package dev.ordeal.live.audit;
 
 import dev.ordeal.environment.Command;
-import dev.ordeal.environment.WalChain;
 import dev.ordeal.environment.running.Backups;
 import dev.ordeal.evidence.Range;
 import dev.ordeal.live.sessions.WorkloadTables;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Queries the primary that a restore is compared with, or the server that it has produced. */
 public record RestoredServer(Queries queries, String tablePrefix) {
@@ -29,18 +29,36 @@ public record RestoredServer(Queries queries, String tablePrefix) {
     List<String> column(String... statements) throws SQLException;
   }
 
-  /** Writes a restore point on a primary. */
+  /**
+   * Writes a restore point on a primary, in a transaction whose commit flushes and replicates it.
+   */
   public static Backups.Point mark(Queries primary, String label, Optional<String> backup)
       throws IOException {
     try {
-      String segment =
+      primary.column(
+          "select pg_create_restore_point('" + label.replace("'", "''") + "'), txid_current()");
+      return new Backups.Point(label, backup);
+    } catch (SQLException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** Reads the statistics of a primary's archiver. */
+  public static Backups.Archiver archiver(Queries primary) throws IOException {
+    try {
+      String[] parts =
           primary
               .column(
-                  "select pg_walfile_name(pg_create_restore_point('"
-                      + label.replace("'", "''")
-                      + "'))")
-              .getFirst();
-      return new Backups.Point(label, WalChain.timelineOf(segment), backup);
+                  "select concat_ws(' ', archived_count, (extract(epoch from now() -"
+                      + " last_archived_time) * 1000)::bigint) from pg_stat_archiver")
+              .getFirst()
+              .split(" ", 2);
+      return new Backups.Archiver(
+          Long.parseLong(parts[0]),
+          Stream.of(parts)
+              .skip(1)
+              .findFirst()
+              .map(millis -> Duration.ofMillis(Long.parseLong(millis))));
     } catch (SQLException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -15,15 +15,22 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Restores a backup of a user's cluster by the user's command, and reads the server that this
  * starts.
  *
  * @param writes the route of the cluster, with the prefix of Ordeal's tables
+ * @param failures receives the failure of the command, whose output may have secrets and is not
+ *     stored
  */
 record CommandRestore(
-    World world, UrlRoute writes, DatabaseUrl server, DrillCommands.Restore command)
+    World world,
+    UrlRoute writes,
+    DatabaseUrl server,
+    DrillCommands.Restore command,
+    Consumer<Shell.Failed> failures)
     implements Backups {
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final Duration ARCHIVER_LIMIT = Duration.ofSeconds(90);
@@ -38,6 +45,11 @@ record CommandRestore(
   public Point mark(NodeName primary, String label) throws IOException {
     return RestoredServer.mark(
         statements -> writes.column(LIMIT, statements), label, Optional.empty());
+  }
+
+  @Override
+  public Archiver archiver(NodeName primary) throws IOException {
+    return RestoredServer.archiver(statements -> writes.column(LIMIT, statements));
   }
 
   @Override
@@ -92,14 +104,13 @@ record CommandRestore(
     UrlRoute restored = writes.at(server);
     String since = "select 1 where extract(epoch from now() - pg_postmaster_start_time()) <= %d";
     Map<String, String> variables =
-        Map.of(
-            "ORDEAL_RESTORE_POINT", order.point().map(Point::label).orElse(""),
-            "ORDEAL_TIMELINE", order.point().map(point -> "" + point.timeline()).orElse("latest"));
+        Map.of("ORDEAL_RESTORE_POINT", order.point().map(Point::label).orElse(""));
     Moment begun = world.monotonic();
     try {
       new LocalCommands(command.file(), variables, command.limit()).run(command.script());
     } catch (Shell.Failed e) {
-      throw new Failed(e.getMessage() + (e.lastLine.isEmpty() ? "" : ": " + e.lastLine));
+      failures.accept(e);
+      throw new Failed(e.getMessage());
     }
     awaitPromotion(restored, begun.plus(command.limit()));
     Duration time = world.monotonic().since(begun);

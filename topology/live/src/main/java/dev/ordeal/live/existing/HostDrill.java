@@ -72,7 +72,9 @@ final class HostDrill extends JournaledDrill implements DrillActions, TableRecor
   public Optional<Backups> backups(World world, UrlRoute writes) {
     return commands
         .restore()
-        .map(command -> new CommandRestore(world, writes, plan.restored().orElseThrow(), command));
+        .map(command ->
+            new CommandRestore(
+                world, writes, plan.restored().orElseThrow(), command, this::keepOutput));
   }
 
   @Override

@@ -45,7 +45,8 @@ record HostTarget(ExistingPlan cluster, Path file, DrillCommands commands) imple
             "If a scenario promises `backup-restores`, your command under `existing.restore` is"
                 + " run, which replaces the server at "
                 + server
-                + ".")
+                + ". Ordeal calls pg_switch_wal() on the primary before that, and"
+                + " pg_create_restore_point() for each step `restore-point`.")
         .toList();
   }
 

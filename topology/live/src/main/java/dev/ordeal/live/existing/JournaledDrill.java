@@ -116,12 +116,20 @@ public abstract class JournaledDrill extends Drill {
     return outputs.stream().distinct().toList();
   }
 
-  private IOException failed(String reason, Exception cause) {
-    var mask = new SecretMask(secretVariables());
-    if (cause instanceof Shell.Failed failure && !failure.lastLine.isEmpty()) {
-      outputs.add("A failed command printed: %.300s".formatted(mask.apply(failure.lastLine)));
+  /** For {@link #outputOfFailures}. */
+  protected final void keepOutput(Shell.Failed failure) {
+    if (!failure.lastLine.isEmpty()) {
+      outputs.add(
+          "A failed command printed: %.300s"
+              .formatted(new SecretMask(secretVariables()).apply(failure.lastLine)));
     }
-    String masked = mask.apply(reason);
+  }
+
+  private IOException failed(String reason, Exception cause) {
+    if (cause instanceof Shell.Failed failure) {
+      keepOutput(failure);
+    }
+    String masked = new SecretMask(secretVariables()).apply(reason);
     stop(masked);
     return new IOException(masked, cause);
   }

@@ -22,6 +22,8 @@ public interface Backups {
   /** Writes a restore point into the primary's WAL. */
   Point mark(NodeName primary, String label) throws IOException;
 
+  Archiver archiver(NodeName primary) throws IOException;
+
   /** Restores the last backup before the target, and examines the result. */
   Restored restore(Order order);
 
@@ -39,7 +41,15 @@ public interface Backups {
    *
    * @param backup the label of the last backup before it; empty if Ordeal has taken none
    */
-  record Point(String label, int timeline, Optional<String> backup) {}
+  record Point(String label, Optional<String> backup) {}
+
+  /**
+   * The state of a primary's archiver.
+   *
+   * @param files how many it has archived
+   * @param idle the time since the last of them; empty if there is none
+   */
+  record Archiver(long files, Optional<Duration> idle) {}
 
   /**
    * @param point empty for the end of the archive
