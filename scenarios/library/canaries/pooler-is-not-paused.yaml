@@ -2,7 +2,7 @@ scenario: a switchover fails requests if nothing holds them back
 about: The pooler keeps running during the switchover, and is killed later. The requests of both times fail.
 environment: { based-on: three-nodes-pooler, pooler: { pause: off } }
 needs: pooler
-workload: { writes: 500/s }
+workload: { writes: 200/s }
 steps:
   - switchover: {}
   - expect: { writes: flowing }

@@ -8,7 +8,7 @@ workload: { writes: 200/s, statement-limit: 20s, queue-limit: 20s }
 steps:
   - repeat: 20
     steps:
-      - after: 1s
+      - after: 2s
         switchover: {}
       - expect: { streaming: 2 }
         within: 60s

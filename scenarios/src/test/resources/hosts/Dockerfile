@@ -12,6 +12,6 @@ RUN rm -rf /usr/lib/python3/dist-packages/patroni* /usr/local/bin/* \
         sys-fs-fuse-connections.mount dev-hugepages.mount \
     && useradd --create-home drill \
     && echo 'drill ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/drill
-COPY boot /boot/
+COPY boot backup /boot/
 ENV container=docker
 ENTRYPOINT ["bash", "/boot/boot"]

@@ -44,6 +44,11 @@ public final class Diagnosis {
   private static final Set<String> LOSSES =
       Set.of("acknowledged-writes-lost", "application-writes-lost", "timelines-lost");
 
+  /** Their verdicts name the cause themselves, which is no failure of a member at that time. */
+  private static final Set<String> SELF_EXPLAINING =
+      Set.of(
+          "backup-restores", "changes-delivered", "alert-fires", "alerts-resolve", "false-alerts");
+
   private static final String UNKNOWN = "The evidence does not show which part failed";
 
   private final Run run;
@@ -69,7 +74,10 @@ public final class Diagnosis {
     }
     var diagnosis = new Diagnosis(Run.of(evidence), application, neverPromoted);
     return verdicts.stream()
-        .map(verdict -> verdict.outcome() == Outcome.FAIL ? diagnosis.addTo(verdict) : verdict)
+        .map(verdict ->
+            verdict.outcome() == Outcome.FAIL && !SELF_EXPLAINING.contains(verdict.promise())
+                ? diagnosis.addTo(verdict)
+                : verdict)
         .toList();
   }
 

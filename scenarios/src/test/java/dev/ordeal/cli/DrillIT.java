@@ -168,6 +168,86 @@ class DrillIT {
     }
   }
 
+  @Test
+  void the_users_backup_and_alerts_are_judged_after_a_failover() throws Exception {
+    String home = System.getProperty("ordeal.home");
+    TestHosts.local(home + "/docker/store-image", "prometheus");
+    hosts.start(
+        4,
+        "--entrypoint=sh",
+        "--env=RULES=" + Files.readString(Path.of(home, "scenarios/library/alerts/rules.yml")),
+        "--env=SETTINGS={ global: { scrape_interval: 1s, evaluation_interval: 1s }, rule_files: [rules], scrape_configs: [{ job_name: patroni, honor_labels: true, static_configs: [{ targets: ['%s:8008', '%s:8008', '%s:8008'], labels: { scope: shop } }] }] }"
+            .formatted(hosts.address(11), hosts.address(12), hosts.address(13)),
+        "ordeal/prometheus:local",
+        "-c",
+        "cd /tmp; printenv RULES >rules; printenv SETTINGS >settings; exec prometheus"
+            + " --config.file=settings --storage.tsdb.path=series");
+    hosts.on(3, "postgres", "bash /boot/backup take " + hosts.address(100));
+    try {
+      allowRestore(
+          "ssh -Fnone -ikey -ldrill -oIdentityAgent=none -oUserKnownHostsFile=known -oStrictHostKeyChecking=accept-new %s sudo -u postgres bash /boot/backup restore $ORDEAL_RESTORE_POINT"
+              .formatted(hosts.address(13)));
+      String output =
+          ordeal(
+              0,
+              run(
+                  """
+                  alerts: { prometheus: 'http://%s:9090', matching: { scope: shop } }
+                  steps:
+                    - restore-point: before
+                    - after: 1s
+                      kill: leader
+                    - expect: { writes: flowing }
+                      within: 60s
+                  promises:
+                    backup-restores: { to: [before, latest], query: select count(*) from append, result: "1" }
+                    alert-fires: { alert: AgentDown, within: 30s }
+                    alerts-resolve: { within: 60s }
+                  """
+                      .formatted(hosts.address(14))));
+
+      assertThat(output)
+          .contains(
+              "replaces the server at", "restore time", "time to alert", "Every promise held");
+    } finally {
+      hosts.on(3, "postgres", "bash /boot/backup remove");
+    }
+  }
+
+  @Test
+  void the_output_of_a_failed_restore_is_shown_but_not_stored() throws Exception {
+    allowRestore("echo signature-$((6 * 7)); exit 1");
+
+    assertThat(ordeal(1, run("steps: [wait: 1s]\npromises: { backup-restores: {} }")))
+        .contains("backup-restores: broken", "signature-42");
+    assertThat(
+            new ProcessBuilder("grep", "-rq", "signature-42", folder + "/restores")
+                .start()
+                .waitFor())
+        .isOne();
+  }
+
+  private static void allowRestore(String command) throws IOException {
+    allow(
+        "\nexisting:\n",
+        "\nexisting:\n  restore: { run: '%s', server: 'postgresql://app@%s:5433/postgres', limit: 1m }\n"
+            .formatted(command, hosts.address(13)));
+  }
+
+  private static String[] run(String keys) throws IOException {
+    Files.writeString(
+        folder.resolve("s.yaml"),
+        "scenario: s\nenvironment: environment.yaml\nworkload: { writes: 50/s }\n" + keys);
+    return new String[] {
+      "run",
+      "s.yaml",
+      "--confirm=shop",
+      "--confirm-data-loss=shop",
+      "--key=signer.pem",
+      "--runs=restores"
+    };
+  }
+
   /** Each run of the full tier has every fault in one of the next two tests. */
   static List<String> faultsBeforeKill() {
     return Rotation.of(FAULTS, FAULTS.size() / 2);

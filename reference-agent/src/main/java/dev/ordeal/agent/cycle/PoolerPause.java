@@ -8,7 +8,6 @@ import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 
 /**
  * Pauses the poolers for a switchover, and resumes them when their route leads to a primary again.
@@ -18,9 +17,6 @@ import java.util.function.BooleanSupplier;
  */
 final class PoolerPause {
   private static final Duration ROUTE_POLL = Duration.ofMillis(10);
-
-  /** A proxy that still has the old primary too sends every other session there. */
-  private static final int SESSIONS_IN_A_ROW = 3;
 
   /** The time that other members leave to the leader. */
   private static final Duration HEAD_START = Duration.ofSeconds(1);
@@ -63,7 +59,7 @@ final class PoolerPause {
       return () -> {};
     }
     generation.incrementAndGet();
-    var task = new Resumption(revision, longest.get());
+    var task = new End(revision, longest.get());
     Mailbox<Boolean> stopped = world.mailbox();
     try {
       configured.orElseThrow().pause();
@@ -114,7 +110,7 @@ final class PoolerPause {
   }
 
   private void standIn(Request ended, Duration longest) {
-    var task = new Resumption(ended.revision, longest);
+    var task = new End(ended.revision, longest);
     group.spawn(
         "resume the poolers",
         () -> {
@@ -124,43 +120,48 @@ final class PoolerPause {
   }
 
   /** The end of the pause for one request. */
-  private final class Resumption {
+  private final class End {
     private final Poolers poolers = configured.orElseThrow();
-    private final BooleanSupplier attempt = poolers.resumption();
+    private final Poolers.Resumption resumption = poolers.resumption();
     private final long own = generation.get();
     private final long revision;
     private final Moment deadline;
 
-    Resumption(long revision, Duration longest) {
+    End(long revision, Duration longest) {
       this.revision = revision;
       deadline = world.monotonic().plus(longest);
     }
 
     void run() {
-      awaitPrimary();
+      boolean isDone =
+          resumption.attempt(() -> {
+            awaitPrimary();
+            return isCurrent();
+          });
       Moment end = world.monotonic().plus(RESUME_LIMIT);
-      while (generation.get() == own && !attempt.getAsBoolean()) {
+      while (!isDone && isCurrent()) {
         if (world.monotonic().isAfter(end)) {
           log.error("could not resume PgBouncer; run RESUME on its console");
           return;
         }
         world.sleep(RESUME_POLL);
+        isDone = resumption.attempt(this::isCurrent);
       }
     }
 
+    private boolean isCurrent() {
+      return generation.get() == own;
+    }
+
     private void awaitPrimary() {
-      int inARow = 0;
-      while (inARow < SESSIONS_IN_A_ROW && generation.get() == own) {
+      while (isCurrent() && (mayBePausedAgain() || !poolers.leadToPrimary())) {
         if (!world.monotonic().isBefore(deadline)) {
           log.warning(
               "pgbouncer.pause_timeout has passed; resuming the poolers although pgbouncer.route"
                   + " may lead to no primary");
           return;
         }
-        inARow = !mayBePausedAgain() && poolers.leadToPrimary() ? inARow + 1 : 0;
-        if (inARow == 0) {
-          world.sleep(ROUTE_POLL);
-        }
+        world.sleep(ROUTE_POLL);
       }
     }
 

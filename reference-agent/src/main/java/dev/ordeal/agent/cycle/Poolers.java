@@ -15,13 +15,23 @@ public interface Poolers {
    */
   void pause();
 
-  /** Whether a new session on the way from the poolers to the cluster gets a primary. */
+  /**
+   * Whether new sessions on the way from the poolers to the cluster get a primary, and only that.
+   */
   boolean leadToPrimary();
 
-  /**
-   * Returns an attempt to resume the poolers that are configured now, which is harmless for those
-   * that are not paused. It returns whether all are known to serve again; a repetition leaves out
-   * those that are.
-   */
-  BooleanSupplier resumption();
+  /** For the poolers that are configured now. */
+  Resumption resumption();
+
+  /** Resumes poolers, which is harmless for those that are not paused. */
+  interface Resumption {
+    /**
+     * Leaves out those that an earlier attempt has resumed.
+     *
+     * @param isDue called once while the sessions are being opened; waits for the right moment, and
+     *     returns false to do nothing
+     * @return whether all are known to serve again
+     */
+    boolean attempt(BooleanSupplier isDue);
+  }
 }

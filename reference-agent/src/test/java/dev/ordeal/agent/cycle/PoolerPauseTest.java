@@ -10,7 +10,6 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
@@ -39,10 +38,11 @@ class PoolerPauseTest {
     }
 
     @Override
-    public BooleanSupplier resumption() {
-      return () -> {
-        isPaused &= !answers;
-        return answers;
+    public Resumption resumption() {
+      return isDue -> {
+        boolean isResumed = isDue.getAsBoolean() && answers;
+        isPaused &= !isResumed;
+        return isResumed;
       };
     }
   }

@@ -427,7 +427,7 @@ public final class ContainerEnvironment
   @Override
   public Alerts watch(AlertSource source) {
     return PrometheusContainer.start(
-        world, plan, containers(), (AlertSource.Started) source, clients().logins().workload());
+        world, plan, containers(), (AlertSource.Started) source, clients().logins());
   }
 
   @Override

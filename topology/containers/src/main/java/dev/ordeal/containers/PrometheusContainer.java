@@ -4,6 +4,7 @@ import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.engine.MemberContainer;
 import dev.ordeal.containers.engine.MemberContainerPlan;
 import dev.ordeal.environment.AlertSource;
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.Wait;
@@ -14,11 +15,12 @@ import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.environment.running.Alerts;
 import dev.ordeal.evidence.Event;
+import dev.ordeal.live.Logins;
 import dev.ordeal.live.alerts.PrometheusApi;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.live.network.Endpoint;
 import dev.ordeal.live.security.Secrets;
-import dev.ordeal.live.sessions.JdbcConnector.Login;
+import dev.ordeal.live.sessions.SingleStatement;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.TextFiles;
 import dev.ordeal.world.World;
@@ -27,6 +29,7 @@ import dev.ordeal.yaml.TextFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,6 +56,7 @@ final class PrometheusContainer implements Alerts {
   private static final int PORT = 9090;
   private static final int FIRST_EXPORTER = 9187;
   private static final String FOLDER = "/etc/ordeal/";
+  private static final String EXPORTER_ROLE = "ordeal_exporter";
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
   private final EnvironmentPlan plan;
@@ -81,21 +85,18 @@ final class PrometheusContainer implements Alerts {
             Optional.empty());
   }
 
-  /**
-   * Returns when every target was scraped and every rule evaluated.
-   *
-   * @param login for the exporters
-   */
+  /** Returns when every target is up and every rule was evaluated. */
   static Alerts start(
       World world,
       EnvironmentPlan plan,
       EnvironmentContainers containers,
       AlertSource.Started source,
-      Login login) {
+      Logins logins) {
     var prometheus = new PrometheusContainer(plan, containers, source);
     StoreImages.buildPrometheus();
     try (var _ = Waiting.begin(world, "Prometheus to scrape the members")) {
-      prometheus.run(world, login);
+      prometheus.addExporterRole(logins);
+      prometheus.run(world, logins.workload().password());
       return prometheus;
     } catch (RuntimeException e) {
       prometheus.close();
@@ -107,21 +108,50 @@ final class PrometheusContainer implements Alerts {
     return containers.addresses().subnet().container(HOST);
   }
 
-  private void run(World world, Login login) {
+  /** The exporter's driver refuses the few SCRAM iterations of Ordeal's other roles. */
+  private void addExporterRole(Logins logins) {
+    String sql =
+        """
+        do $$ begin
+          if not pg_is_in_recovery() and to_regrole('%1$s') is null then
+            create role %1$s login password '%2$s' in role pg_monitor;
+          end if;
+        end $$\
+        """
+            .formatted(EXPORTER_ROLE, logins.workload().password());
+    for (NodeName node : plan.nodes()) {
+      try {
+        SingleStatement.execute(
+            containers.addresses().of(node, ServicePorts.POSTGRESQL),
+            logins.superuser().orElseThrow(),
+            sql,
+            START_LIMIT);
+      } catch (SQLException e) {
+        throw new EnvironmentFailed(
+            "could not create the role of postgres_exporter on " + node + ": " + e.getMessage(), e);
+      }
+    }
+  }
+
+  private void run(World world, String password) {
     SequencedMap<String, Map<NodeName, Endpoint>> jobs = jobs();
     MemberContainerPlan declared =
         MemberContainerPlan.bare(NAME, IMAGE, address(), Map.of())
             .withVariables(
                 Map.of(
                     "SERVERS",
-                        plan.nodes().stream()
-                            .map(node ->
-                                containers.addresses().of(node, ServicePorts.POSTGRESQL).toString())
-                            .collect(Collectors.joining(" ")),
-                    "FIRST_PORT", "" + FIRST_EXPORTER,
-                    "DATA_SOURCE_USER", login.user(),
-                    "DATA_SOURCE_PASS", login.password(),
-                    "PGSSLMODE", plan.security().tls().isPresent() ? "require" : "disable"))
+                    plan.nodes().stream()
+                        .map(node ->
+                            containers.addresses().of(node, ServicePorts.POSTGRESQL).toString())
+                        .collect(Collectors.joining(" ")),
+                    "FIRST_PORT",
+                    "" + FIRST_EXPORTER,
+                    "DATA_SOURCE_USER",
+                    EXPORTER_ROLE,
+                    "DATA_SOURCE_PASS",
+                    password,
+                    "PGSSLMODE",
+                    plan.security().tls().isPresent() ? "require" : "disable"))
             .withFile(FOLDER + "prometheus.yml", configuration(jobs));
     for (int i = 0; i < rules.size(); i++) {
       declared = declared.withFile(ruleFile(i), rules.get(i));
@@ -136,11 +166,14 @@ final class PrometheusContainer implements Alerts {
       }
     }
     int targets = jobs.values().stream().mapToInt(Map::size).sum();
-    new Wait(world, world.monotonic().plus(START_LIMIT).plus(source.interval().multipliedBy(2)))
-        .slowly()
-        .until(
-            () -> isWorking(targets),
-            "timed out waiting for Prometheus to scrape the members and to evaluate the rules");
+    try {
+      new Wait(world, world.monotonic().plus(START_LIMIT).plus(source.interval().multipliedBy(2)))
+          .slowly()
+          .until(() -> obstacle(targets).isEmpty(), "timed out waiting for Prometheus");
+    } catch (EnvironmentFailed e) {
+      throw new EnvironmentFailed(
+          e.getMessage() + obstacle(targets).map(": "::concat).orElse(""), e);
+    }
   }
 
   /** The first error of {@code promtool}, which names the line. */
@@ -155,11 +188,11 @@ final class PrometheusContainer implements Alerts {
             error.strip().replaceAll("\\s+", " "));
   }
 
-  private boolean isWorking(int targets) {
+  private Optional<String> obstacle(int targets) {
     try {
-      return api.isWorking(targets);
+      return api.obstacle(targets);
     } catch (IOException starting) {
-      return false;
+      return Optional.of("it does not answer");
     }
   }
 

@@ -22,15 +22,21 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Pauses and resumes PgBouncer with {@code psql}, because its console rejects the JDBC driver. */
 public final class PgBouncerConsoles implements Poolers {
   private static final Duration LOGIN_LIMIT = Duration.ofSeconds(1);
   private static final Duration RESUME_LIMIT = Duration.ofSeconds(3);
+
+  /** A proxy that still has the old primary too sends every other session there. */
+  private static final int TRIAL_SESSIONS = 3;
 
   /** The errors for a command whose result is in force already. */
   private static final Pattern NEEDLESS =
@@ -66,19 +72,19 @@ public final class PgBouncerConsoles implements Poolers {
     reported.clear();
     section
         .get()
-        .ifPresent(
-            poolers -> send("PAUSE", poolers.hosts(), poolers.user(), poolers.drainTimeout()));
+        .ifPresent(poolers ->
+            send("PAUSE", poolers.hosts(), poolers.user(), () -> true, poolers.drainTimeout()));
   }
 
   @Override
-  public BooleanSupplier resumption() {
+  public Resumption resumption() {
     Optional<PgBouncerSection> poolers = section.get();
     if (poolers.isEmpty()) {
-      return () -> true;
+      return _ -> true;
     }
     List<HostAndPort> remaining = new ArrayList<>(poolers.get().hosts());
-    return () -> {
-      remaining.removeAll(send("RESUME", remaining, poolers.get().user(), RESUME_LIMIT));
+    return isDue -> {
+      remaining.removeAll(send("RESUME", remaining, poolers.get().user(), isDue, RESUME_LIMIT));
       return remaining.isEmpty();
     };
   }
@@ -89,6 +95,22 @@ public final class PgBouncerConsoles implements Poolers {
     if (route.isEmpty()) {
       return true;
     }
+    var reached = new AtomicInteger();
+    IntStream.range(0, TRIAL_SESSIONS)
+        .mapToObj(_ ->
+            group.spawnDedicated(
+                "try the route",
+                () -> {
+                  if (reachesPrimary(route.get())) {
+                    reached.incrementAndGet();
+                  }
+                }))
+        .toList()
+        .forEach(task -> task.join(LOGIN_LIMIT.multipliedBy(2)));
+    return reached.get() == TRIAL_SESSIONS;
+  }
+
+  private boolean reachesPrimary(HostAndPort route) {
     Properties properties = Connections.properties(server.logins().rewind());
     properties.setProperty("targetServerType", "primary");
     properties.setProperty("assumeMinServerVersion", "14");
@@ -96,9 +118,7 @@ public final class PgBouncerConsoles implements Poolers {
     for (String timeout : List.of("connectTimeout", "loginTimeout", "socketTimeout")) {
       properties.setProperty(timeout, "" + LOGIN_LIMIT.toSeconds());
     }
-    String url =
-        Connections.url(
-            List.of(route.get().host()), route.get().port(), server.logins().database());
+    String url = Connections.url(List.of(route.host()), route.port(), server.logins().database());
     try (var _ = DriverManager.getConnection(url, properties)) {
       return true;
     } catch (SQLException e) {
@@ -111,7 +131,12 @@ public final class PgBouncerConsoles implements Poolers {
 
   /** To all poolers at once; returns those that have confirmed it. */
   private Set<HostAndPort> send(
-      String command, List<HostAndPort> hosts, ServerUser user, Duration limit) {
+      String command,
+      List<HostAndPort> hosts,
+      ServerUser user,
+      BooleanSupplier isDue,
+      Duration limit) {
+    var decision = new CompletableFuture<Boolean>();
     Set<HostAndPort> confirmed = ConcurrentHashMap.newKeySet();
     List<Task> tasks =
         hosts.stream()
@@ -119,17 +144,23 @@ public final class PgBouncerConsoles implements Poolers {
                 group.spawnDedicated(
                     command + " " + host,
                     () -> {
-                      if (send(command, host, user, limit)) {
+                      if (send(command, host, user, decision::join, limit)) {
                         confirmed.add(host);
                       }
                     }))
             .toList();
+    try {
+      decision.complete(isDue.getAsBoolean());
+    } finally {
+      decision.complete(false);
+    }
     // Each ends by its own limits, and none may still send its command after this method.
     tasks.forEach(task -> task.join(limit.plus(LOGIN_LIMIT)));
     return confirmed;
   }
 
-  private boolean send(String command, HostAndPort host, ServerUser user, Duration limit) {
+  private boolean send(
+      String command, HostAndPort host, ServerUser user, BooleanSupplier isDue, Duration limit) {
     SortedMap<String, String> options = new TreeMap<>(user.options());
     options.put("host", host.host());
     options.put("port", "" + host.port());
@@ -137,14 +168,18 @@ public final class PgBouncerConsoles implements Poolers {
     options.put("user", user.username().orElse(""));
     options.put("connect_timeout", "" + LOGIN_LIMIT.toSeconds());
     try {
-      PostgresTool.runOrFail(
+      PostgresTool.runOnInput(
           server.command(
               "psql",
               "-XAtw",
               "--dbname=" + ConnectionStrings.text(options),
-              "--command=" + command),
+              "--set=ON_ERROR_STOP=1"),
           user.password().map(password -> Map.of("PGPASSWORD", password)).orElse(Map.of()),
+          () -> isDue.getAsBoolean() ? command + ";\n" : "",
           limit);
+      if (!isDue.getAsBoolean()) {
+        return false;
+      }
       log.info("PgBouncer at %s has confirmed %s".formatted(host, command));
       return true;
     } catch (PortFailure e) {

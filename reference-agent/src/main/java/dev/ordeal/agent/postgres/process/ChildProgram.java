@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +39,7 @@ public final class ChildProgram {
   private final String name;
   private final ProcessBuilder builder;
   private boolean parsed;
-  private String input = "";
+  private Supplier<String> input = () -> "";
   private Consumer<String> onLine = _ -> {};
   private Consumer<Process> onStart = _ -> {};
   private Optional<Duration> totalLimit = Optional.empty();
@@ -62,6 +63,11 @@ public final class ChildProgram {
 
   /** A few lines for its standard input. */
   public ChildProgram input(String text) {
+    return input(() -> text);
+  }
+
+  /** The same, but asked for when the program has started. Its limits count from the answer. */
+  ChildProgram input(Supplier<String> text) {
     input = text;
     return this;
   }
@@ -158,7 +164,7 @@ public final class ChildProgram {
 
   private void writeInput(Process process) {
     try (OutputStream standardInput = process.getOutputStream()) {
-      standardInput.write(input.getBytes(StandardCharsets.UTF_8));
+      standardInput.write(input.get().getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       // The process ended without reading its input; its exit code says why.
     }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Runs PostgreSQL's tools and user commands without the agent's environment variables. */
@@ -55,6 +56,16 @@ public final class PostgresTool {
   public static Result run(
       List<String> command, Map<String, String> variables, Duration limit, String input) {
     return new ChildProgram(command, variables).idleLimit(limit).input(input).query();
+  }
+
+  /**
+   * As {@link #runOrFail}, for input that may have to be waited for; {@code limit} is the total
+   * time after it.
+   */
+  public static String runOnInput(
+      List<String> command, Map<String, String> variables, Supplier<String> input, Duration limit) {
+    return requireSuccess(
+        command, new ChildProgram(command, variables).totalLimit(limit).input(input).query());
   }
 
   /** Kills a command with its descendants. */

@@ -108,19 +108,35 @@ public record PrometheusApi(URI url, Map<String, String> matching, Optional<Stri
         .flatMap(group -> group.path("rules").valueStream());
   }
 
-  /** Whether that many targets have been scraped, and every rule was evaluated. */
-  public boolean isWorking(int targets) throws IOException {
-    return get("targets")
-                .path("activeTargets")
-                .valueStream()
-                .filter(PrometheusApi::hasHealth)
-                .count()
-            >= targets
-        && allRules().allMatch(PrometheusApi::hasHealth);
-  }
-
-  private static boolean hasHealth(JsonNode ruleOrTarget) {
-    return !ruleOrTarget.path("health").asString("unknown").equals("unknown");
+  /**
+   * What is missing until that many targets are up and every rule was evaluated; empty if nothing.
+   */
+  public Optional<String> obstacle(int expected) throws IOException {
+    List<JsonNode> targets = get("targets").path("activeTargets").valueStream().toList();
+    if (targets.size() < expected) {
+      return Optional.of("it has not loaded its targets");
+    }
+    Stream<String> locked =
+        get("query?query=pg_up%3D%3D0")
+            .path("result")
+            .valueStream()
+            .map(series ->
+                "postgres_exporter cannot log in to " + series.at("/metric/instance").asString(""));
+    return Stream.of(
+            locked,
+            targets.stream()
+                .filter(target -> !target.path("health").asString("").equals("up"))
+                .map(target ->
+                    "%s is not up %s"
+                        .formatted(
+                            target.path("scrapeUrl").asString(""),
+                            target.path("lastError").asString(""))
+                        .strip()),
+            allRules()
+                .filter(rule -> rule.path("health").asString("unknown").equals("unknown"))
+                .map(rule -> "the rule " + rule.path("name").asString("") + " was not evaluated"))
+        .flatMap(each -> each)
+        .findFirst();
   }
 
   private JsonNode get(String path) throws IOException {

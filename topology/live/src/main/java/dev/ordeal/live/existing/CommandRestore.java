@@ -80,12 +80,15 @@ record CommandRestore(
     }
   }
 
-  /** Returns what the archiver has failed to do. */
+  /**
+   * Returns what the archiver has failed to do. Without one, the WAL may be streamed to the
+   * archive.
+   */
   private Optional<String> archiveAll() throws SQLException {
     String segment = writes.column(LIMIT, "select pg_walfile_name(pg_switch_wal() - 1)").getFirst();
     String isArchived =
-        "select 1 from pg_stat_archiver where length(last_archived_wal) >= 24 and"
-            + " left(last_archived_wal, 24) >= '"
+        "select 1 from pg_stat_archiver where current_setting('archive_mode') = 'off' or"
+            + " length(last_archived_wal) >= 24 and left(last_archived_wal, 24) >= '"
             + segment
             + "'";
     Moment deadline = world.monotonic().plus(ARCHIVER_LIMIT);
