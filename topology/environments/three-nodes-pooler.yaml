@@ -12,6 +12,7 @@ proxy:
   balance: round-robin
   check: http
   check-interval: 200ms
+  check-timeout: 2s # a busy primary that is marked down would lose its sessions
   fall: 2
   rise: 1
   shutdown-sessions: on

@@ -1,6 +1,6 @@
-scenario: the consumer of a permanent slot misses nothing in twenty failovers
+scenario: the consumer of a permanent slot misses nothing in three failovers
 about: >-
-  A consumer streams a slot that the agents keep on every node. The primary is killed twenty times,
+  A consumer streams a slot that the agents keep on every node. The primary is killed three times,
   each time after all nodes have the slot again.
 environment:
   based-on: three-nodes-synchronous
@@ -8,7 +8,7 @@ environment:
   postgresql: { parameters: { wal_level: logical, checkpoint_completion_target: 0 } }
 workload: { writes: 50/s, consumer: { slot: feed, interval: 100ms } }
 steps:
-  - repeat: 20
+  - repeat: 3
     steps:
       - sql: { on: every-node, run: select count(*) from pg_replication_slots where slot_name = 'feed', result: "1" }
         within: 90s
@@ -24,4 +24,4 @@ steps:
       - start: the-killed
 promises:
   changes-delivered: {}
-  leader-changes: { exactly: 20 }
+  leader-changes: { exactly: 3 }

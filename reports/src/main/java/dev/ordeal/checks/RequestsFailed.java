@@ -48,12 +48,14 @@ public record RequestsFailed(long atMost) implements Check {
     if (failed.size() > atMost) {
       LongSummaryStatistics times =
           failed.stream().mapToLong(Request::scheduledNs).summaryStatistics();
+      // A request may have waited for a free client long before its failure.
+      long endNs = failed.stream().mapToLong(Request::endedNs).max().orElseThrow();
       findings.violation(
           "%s, scheduled %s: %s"
               .formatted(sentence, CheckText.from(times.getMin(), times.getMax()), errors(failed)),
           List.of(),
           times.getMin(),
-          times.getMax());
+          endNs);
     }
     return findings.verdict(sentence);
   }

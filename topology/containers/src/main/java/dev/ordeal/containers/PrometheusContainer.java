@@ -95,7 +95,9 @@ final class PrometheusContainer implements Alerts {
     var prometheus = new PrometheusContainer(plan, containers, source);
     StoreImages.buildPrometheus();
     try (var _ = Waiting.begin(world, "Prometheus to scrape the members")) {
-      prometheus.addExporterRole(logins);
+      if (!prometheus.exported().isEmpty()) {
+        prometheus.addExporterRole(logins);
+      }
       prometheus.run(world, logins.workload().password());
       return prometheus;
     } catch (RuntimeException e) {
@@ -106,6 +108,11 @@ final class PrometheusContainer implements Alerts {
 
   private String address() {
     return containers.addresses().subnet().container(HOST);
+  }
+
+  /** The nodes that get an exporter, whose queries are a noticeable load. */
+  private List<NodeName> exported() {
+    return rules.stream().anyMatch(text -> text.contains("pg_")) ? plan.nodes() : List.of();
   }
 
   /** The exporter's driver refuses the few SCRAM iterations of Ordeal's other roles. */
@@ -140,7 +147,7 @@ final class PrometheusContainer implements Alerts {
             .withVariables(
                 Map.of(
                     "SERVERS",
-                    plan.nodes().stream()
+                    exported().stream()
                         .map(node ->
                             containers.addresses().of(node, ServicePorts.POSTGRESQL).toString())
                         .collect(Collectors.joining(" ")),
@@ -210,7 +217,7 @@ final class PrometheusContainer implements Alerts {
     add.accept("patroni", at(plan.nodes(), ServicePorts.REST));
     add.accept(
         "postgres",
-        plan.nodes().stream()
+        exported().stream()
             .map(node ->
                 Map.entry(
                     node, new Endpoint("127.0.0.1", FIRST_EXPORTER + plan.nodes().indexOf(node)))));

@@ -1,0 +1,27 @@
+scenario: the consumer of a permanent slot misses nothing in twenty failovers
+about: >-
+  A consumer streams a slot that the agents keep on every node. The primary is killed twenty times,
+  each time after all nodes have the slot again.
+environment:
+  based-on: three-nodes-synchronous
+  agent: { configuration: { slots: { feed: { type: logical, database: ordeal, plugin: pgoutput } } } }
+  postgresql: { parameters: { wal_level: logical, checkpoint_completion_target: 0 } }
+workload: { writes: 50/s, consumer: { slot: feed, interval: 100ms } }
+steps:
+  - repeat: 20
+    steps:
+      - sql: { on: every-node, run: select count(*) from pg_replication_slots where slot_name = 'feed', result: "1" }
+        within: 90s
+      - expect: { streaming: 2 }
+        within: 90s
+      - remember: { next: synchronous-standby }
+      - after: 1s
+        kill: leader
+      - expect: { leader: another-node }
+        within: 60s
+      - expect: { writes: flowing }
+        within: 30s
+      - start: the-killed
+promises:
+  changes-delivered: {}
+  leader-changes: { exactly: 20 }
