@@ -25,3 +25,9 @@ steps:
 promises:
   changes-delivered: {}
   leader-changes: { exactly: 3 }
+expected:
+  patroni:
+    may-break: changes-delivered
+    because: >-
+      Patroni copies a slot without the snapshots of logical decoding. The new primary may have to build
+      one, and skips the transactions before it.

@@ -50,11 +50,14 @@ final class AlertsForm {
   private static final Field<URI> PROMETHEUS =
       Field.required(
           "prometheus",
-          Scalars.scalar(
-              "a URL without a password",
-              Shape.schema("type", "string"),
-              "use a value such as https://prometheus.example.com",
-              AlertsForm::url),
+          // The message must not repeat the value.
+          Scalars.TEXT
+              .that(
+                  text -> url(text).isPresent(),
+                  "expected a URL without a password or a query",
+                  "use a value such as https://prometheus.example.com, and put a login into"
+                      + " ORDEAL_PROMETHEUS_AUTHORIZATION")
+              .map(text -> url(text).orElseThrow()),
           "The URL of the Prometheus that watches a running cluster.");
   private static final Field<SortedMap<String, String>> MATCHING =
       Field.optional("matching", LABEL_VALUES, "The labels that an alert must have to count.");

@@ -63,6 +63,20 @@ class AssessCommandTest {
   }
 
   @Test
+  void a_prometheus_needs_the_labels_of_the_cluster_and_no_login_in_its_url() throws IOException {
+    PlantedWeakness.writeSound(folder);
+
+    var unfiltered = assess("--alerts=https://prometheus.example");
+    var withLogin =
+        assess("--alerts=https://me:made-up@prometheus.example", "--alert-labels=scope=shop");
+
+    assertThat(unfiltered.exitCode()).isEqualTo(2);
+    assertThat(unfiltered.error()).contains("--alert-labels scope=shop");
+    assertThat(withLogin.exitCode()).isEqualTo(2);
+    assertThat(withLogin.error()).contains("without a login").doesNotContain("made-up");
+  }
+
+  @Test
   void a_sound_configuration_meets_its_objective_and_can_be_certified() throws IOException {
     PlantedWeakness.writeSound(folder);
     var called =

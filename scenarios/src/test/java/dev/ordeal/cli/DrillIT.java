@@ -229,8 +229,8 @@ class DrillIT {
 
   private static void allowRestore(String command) throws IOException {
     allow(
-        "\nexisting:\n",
-        "\nexisting:\n  restore: { run: '%s', server: 'postgresql://app@%s:5433/postgres', limit: 1m }\n"
+        "existing:\n",
+        "existing:\n  restore: { run: '%s', server: 'postgresql://app@%s:5433/postgres', limit: 1m }\n"
             .formatted(command, hosts.address(13)));
   }
 
