@@ -81,7 +81,7 @@ class DrillIT {
     }
     awaitHealth();
     superuser(
-        "psql -c \"create user app password '%s'; grant create on schema public to app; set role app; create table append as select 1; create table register as select 2; create table probe as select 3\""
+        "psql -c \"create user app password '%s'; grant create on schema public to app; grant execute on function pg_switch_wal, pg_create_restore_point to app; set role app; create table append as select 1; create table register as select 2; create table probe as select 3\""
             .formatted(PASSWORD));
     dump = dump();
     ordeal(
@@ -207,8 +207,7 @@ class DrillIT {
                       .formatted(hosts.address(14))));
 
       assertThat(output)
-          .contains(
-              "replaces the server at", "restore time", "time to alert", "Every promise held");
+          .contains("replaces the server at", "restore time", "time to alert", "1 held");
     } finally {
       hosts.on(3, "postgres", "bash /boot/backup remove");
     }
@@ -219,7 +218,7 @@ class DrillIT {
     allowRestore("echo signature-$((6 * 7)); exit 1");
 
     assertThat(ordeal(1, run("steps: [wait: 1s]\npromises: { backup-restores: {} }")))
-        .contains("backup-restores: broken", "signature-42");
+        .contains("broken: backup-restores", "signature-42");
     assertThat(
             new ProcessBuilder("grep", "-rq", "signature-42", folder + "/restores")
                 .start()
@@ -241,6 +240,7 @@ class DrillIT {
     return new String[] {
       "run",
       "s.yaml",
+      "--environment=environment.yaml",
       "--confirm=shop",
       "--confirm-data-loss=shop",
       "--key=signer.pem",

@@ -302,6 +302,45 @@ class WorkloadTest {
    * real threads, because a killed task of the simulation does not run its cleanup.
    */
   @Test
+  void a_backlog_within_the_queue_limit_is_still_sent_at_the_end() {
+    simulate(load -> {
+      var patient =
+          new WorkloadPlan(
+              2000,
+              1,
+              0,
+              4,
+              0,
+              3,
+              0,
+              Duration.ofMillis(300),
+              WorkloadPlan.Reconnect.ONE_BY_ONE,
+              false,
+              Optional.empty(),
+              Optional.empty(),
+              List.of(),
+              Optional.empty(),
+              Duration.ofSeconds(20));
+      var workload =
+          new Workload(
+              load.world(),
+              load.recorder(),
+              new MemoryDatabase(load.world(), Duration.ofMillis(100)),
+              patient);
+      workload.start(List.of());
+      load.advance(200);
+      workload.stop();
+
+      assertThat(load.operations())
+          .hasSizeGreaterThan(390)
+          .extracting(ClientOperation::outcome)
+          .containsOnly(ClientOutcome.OK);
+      assertThat(load.operations())
+          .anyMatch(each -> each.sentNs() - each.scheduledNs() > 200_000_000);
+    });
+  }
+
+  @Test
   void no_session_outlives_the_workload() {
     Load load = Load.in(RealWorld.of(7));
     Workload workload = load.start(plan(100, 50, 10, 3));

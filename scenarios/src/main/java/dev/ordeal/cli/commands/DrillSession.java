@@ -168,7 +168,8 @@ final class DrillSession implements AutoCloseable {
                             step.action() instanceof StepAction.Injection
                                 || step.action() instanceof StepAction.Request)
                         .map(Step::text)
-                        .collect(Collectors.joining(", then ")))));
+                        .reduce((first, next) -> first + ", then " + next)
+                        .orElse("no fault"))));
     target.additions().forEach(out::println);
     out.println("Risks, also for your own clients and data:");
     faults.stream()

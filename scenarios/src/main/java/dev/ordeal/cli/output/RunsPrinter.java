@@ -30,7 +30,7 @@ public record RunsPrinter(PrintWriter out) {
    * @param folder the folder of the run folders
    */
   public void print(List<FinishedTrial> all, int skipped, Path folder) {
-    List<Row> rows = all.stream().flatMap(trial -> rows(trial).stream()).toList();
+    List<Row> rows = all.stream().flatMap(trial -> rows(trial, all.size() == 1).stream()).toList();
     SafetyPrinter.print(out, all);
     out.println();
     if (!rows.isEmpty()) {
@@ -54,7 +54,7 @@ public record RunsPrinter(PrintWriter out) {
 
   /** The explanations that the table does not have. */
   private void explain(FinishedTrial trial) {
-    rows(trial).stream()
+    rows(trial, false).stream()
         .map(Row::promise)
         .filter(row -> row.outcome() != Outcome.PASS && !row.measured().isEmpty())
         .forEach(row ->
@@ -69,8 +69,10 @@ public record RunsPrinter(PrintWriter out) {
   /**
    * The promises that did not hold, and the time without writes; else the first promise. If the
    * steps did not complete, other inconclusive promises are omitted, since that is their cause.
+   *
+   * @param isAlone whether it is the only run, as in a drill; then all that held are shown too
    */
-  private static List<Row> rows(FinishedTrial trial) {
+  private static List<Row> rows(FinishedTrial trial, boolean isAlone) {
     List<VerdictTable.Row> promises =
         trial.judgement().stream()
             .flatMap(judgement -> VerdictTable.of(judgement.verdicts()).rows().stream())
@@ -82,7 +84,7 @@ public record RunsPrinter(PrintWriter out) {
         promises.stream()
             .filter(row ->
                 switch (row.outcome()) {
-                  case PASS -> row.promise().equals(MAIN_PROMISE);
+                  case PASS -> isAlone || row.promise().equals(MAIN_PROMISE);
                   case INCONCLUSIVE -> stepsCompleted || row.promise().equals(STORY);
                   case FAIL -> true;
                 })
