@@ -113,7 +113,7 @@ record CommandRestore(
       new LocalCommands(command.file(), variables, command.limit()).run(command.script());
     } catch (Shell.Failed e) {
       failures.accept(e);
-      throw new Failed(e.getMessage());
+      throw new Failed(String.valueOf(e.getMessage()));
     }
     awaitPromotion(restored, begun.plus(command.limit()));
     Duration time = world.monotonic().since(begun);
