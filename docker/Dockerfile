@@ -119,6 +119,11 @@ RUN groupadd --gid 999 postgres \
     && install -d -o postgres -g postgres /var/lib/ordeal /run/ordeal \
     && dpkg-query -W -f 'postgresql=${Version}\n' "postgresql-${POSTGRESQL}" >>/etc/ordeal/versions \
     && dpkg-query -W -f '${Package}=${Version}\n' pgbouncer pgbackrest >>/etc/ordeal/versions
+# Only the program, without the service and the user of its package.
+RUN apt-get -q update \
+    && apt-get -q -o APT::Sandbox::User=root download prometheus-postgres-exporter \
+    && dpkg-deb --fsys-tarfile prometheus-postgres-exporter_*.deb | tar -x -C / ./usr/bin/prometheus-postgres-exporter \
+    && rm -rf prometheus-postgres-exporter_*.deb /var/lib/apt/lists/* /var/cache/apt/*
 
 # ---- postgres: a node, PostgreSQL under Patroni ---------------------------------------------------
 # Steps are ordered by how often they change: agent, template, scripts.
@@ -154,7 +159,8 @@ RUN chown postgres:postgres /etc/ordeal/passwords \
 
 COPY --from=slow-fsync /libslowfsync.so /usr/lib/ordeal/libslowfsync.so
 COPY postgres/node postgres/start-agent postgres/start-pooler postgres/wal-archive postgres/agent-pid postgres/server-pid \
-    postgres/wal-backup postgres/load-data postgres/background-work postgres/skip-stale-pid postgres/set-identifier /usr/local/bin/
+    postgres/wal-backup postgres/load-data postgres/background-work postgres/skip-stale-pid postgres/set-identifier \
+    postgres/start-exporter /usr/local/bin/
 COPY postgres/pgbackrest.conf /etc/pgbackrest.conf
 
 # /usr/local/bin/agent is the agent to run. An image with another agent starts with `FROM postgres AS

@@ -50,18 +50,4 @@ public record AlertSpan(
   public String words() {
     return labels.isEmpty() ? name : name + "{" + labels + "}";
   }
-
-  /**
-   * Those that a fault may have caused; one that was pending already would have fired without it.
-   */
-  public static List<AlertSpan> begunAfter(List<AlertSpan> spans, long faultNs) {
-    List<AlertSpan> earlier = spans.stream().filter(each -> each.includes(faultNs)).toList();
-    return spans.stream()
-        .filter(each -> each.fromNs > faultNs)
-        .filter(each ->
-            earlier.stream()
-                .noneMatch(old ->
-                    old.words().equals(each.words()) && old.toNs.equals(Optional.of(each.fromNs))))
-        .toList();
-  }
 }

@@ -69,7 +69,16 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
             .toList();
 
     List<AlertSpan> earlier = spans.stream().filter(each -> each.includes(faultNs)).toList();
-    List<AlertSpan> caused = AlertSpan.begunAfter(spans, faultNs);
+    // An alert that was pending already would have fired without the fault.
+    List<AlertSpan> caused =
+        spans.stream()
+            .filter(each -> each.fromNs() > faultNs)
+            .filter(each ->
+                earlier.stream()
+                    .noneMatch(old ->
+                        old.words().equals(each.words())
+                            && old.toNs().equals(Optional.of(each.fromNs()))))
+            .toList();
     Optional<AlertSpan> first = caused.stream().filter(AlertSpan::isFiring).findFirst();
     long dueNs = faultNs + within.toNanos();
     if (first.filter(alert -> alert.fromNs() <= dueNs).isPresent()) {

@@ -7,10 +7,11 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Holds if every alert that began to fire after the first fault has stopped at most {@code within}
- * after the last fault was healed.
+ * Holds if every alert that fired, and was not active at the first fault, has stopped at most
+ * {@code within} after the last fault was healed.
  *
  * <p>Inconclusive if none fired, if one is still pending at the end, or if the alerts were not read
  * throughout that time.
@@ -36,7 +37,14 @@ public record AlertsResolve(Duration within) implements Check {
     long healedNs = run.lastHealNs().get();
     long dueNs = healedNs + within.toNanos();
     long faultNs = run.firstFaultNs().orElseThrow();
-    List<AlertSpan> caused = AlertSpan.begunAfter(AlertSpan.of(run), faultNs);
+    List<AlertSpan> all = AlertSpan.of(run);
+    // A fault can interrupt an alert that the healthy cluster has, which then returns for good.
+    List<String> usual =
+        all.stream().filter(each -> each.includes(faultNs)).map(AlertSpan::words).toList();
+    List<AlertSpan> caused =
+        all.stream()
+            .filter(each -> each.fromNs() > faultNs && !usual.contains(each.words()))
+            .toList();
     Optional<AlertSpan> last =
         caused.stream()
             .filter(AlertSpan::isFiring)
@@ -59,7 +67,13 @@ public record AlertsResolve(Duration within) implements Check {
                         .formatted(last.get().words(), DurationText.of(atNs - healedNs)))
             .orElse(
                 "%s still fired %s after the last fault was healed"
-                    .formatted(last.get().words(), DurationText.of(within)));
+                    .formatted(
+                        caused.stream()
+                            .filter(each -> each.isFiring() && each.toNs().isEmpty())
+                            .map(AlertSpan::name)
+                            .distinct()
+                            .collect(Collectors.joining(", ")),
+                        DurationText.of(within)));
     if (resolvedNs.filter(atNs -> atNs <= dueNs).isPresent()) {
       findings.needAlerts(healedNs, Math.max(healedNs, run.settledNs()));
     } else if (findings.needAlerts(healedNs, dueNs)) {

@@ -30,6 +30,13 @@ record ConsumedWrites(
       findings.gap(
           first.isEmpty()
               ? "The consumer could never read its slot"
+                  + states.stream()
+                      .flatMap(state -> state.error().stream())
+                      .reduce((_, last) -> last)
+                      .map(
+                          " (error %s); check the setting `slots` and `wal_level: logical`"
+                              ::formatted)
+                      .orElse("")
               : "No node held the leader key at the end of the run");
       return Optional.empty();
     }

@@ -130,4 +130,15 @@ class AlertPromisesTest {
         .extracting(this::outcome)
         .containsOnly(Outcome.INCONCLUSIVE);
   }
+
+  @Test
+  void an_alert_of_the_healthy_cluster_need_not_resolve_although_the_fault_interrupts_it() {
+    readUntil(50);
+    alert(12, State.FIRING);
+    alert(33, State.INACTIVE);
+    run.add(new Event.AlertChanged(2 * SECOND, "Idle", "", State.PENDING));
+    run.add(new Event.AlertChanged(11 * SECOND, "Idle", "", State.INACTIVE));
+    run.add(new Event.AlertChanged(32 * SECOND, "Idle", "", State.FIRING));
+    assertThat(outcome(RESOLVES)).isEqualTo(Outcome.PASS);
+  }
 }

@@ -163,7 +163,14 @@ public final class Assessor {
   private void select(StandardFailure failure) throws IOException {
     Optional<String> reason =
         request.depth() == Depth.REVIEW
-            ? selection.reasonToIgnore(failure)
+            ? selection
+                .reasonToIgnore(failure)
+                // A loss of writes counts against an RPO even for a failure that is not selected.
+                .filter(_ ->
+                    review.forecasts().stream().noneMatch(each -> each.failure() == failure)
+                        || request.failures().contains(failure))
+                .or(() ->
+                    Optional.of("only a run can show it").filter(_ -> failure.concernsFeature()))
             : request.isQuick() && asIs.sets.size() >= QUICK
                 ? Optional.of("not selected")
                 : selection.reasonToSkip(failure);

@@ -36,6 +36,9 @@ final class AlertWatch {
   private SequencedMap<Alerts.Alert, State> active = new LinkedHashMap<>();
 
   /** Those that were active when the first fault was requested. */
+  private final Set<Alerts.Alert> usual = new HashSet<>();
+
+  /** Those of them that have been active ever since. */
   private final Set<Alerts.Alert> earlier = new HashSet<>();
 
   /** The names of the others that have fired. */
@@ -102,6 +105,7 @@ final class AlertWatch {
     if (faultNs.isEmpty()) {
       faultNs = Optional.of(mark.atNs());
       earlier.addAll(active.keySet());
+      usual.addAll(earlier);
     }
     if (mark.mark() == FaultMark.HEALED) {
       healedNs = mark.atNs();
@@ -133,7 +137,7 @@ final class AlertWatch {
   }
 
   private synchronized boolean haveResolved(AlertsResolve promise) {
-    return earlier.containsAll(active.keySet()) || readNs - healedNs > promise.within().toNanos();
+    return usual.containsAll(active.keySet()) || readNs - healedNs > promise.within().toNanos();
   }
 
   private void await(String subject, Duration bound, BooleanSupplier condition) {

@@ -146,6 +146,8 @@ final class OperationRunner {
       acceptance.accept(operation);
     }
     String detail = answer.describe();
+    String means =
+        operation instanceof Operation.UpdateNode ? "a new container" : operations.means();
     if (!answer.accepted() && mustSucceed) {
       boolean isRefusal = answer instanceof Operations.Answer.Http http && http.status() >= 400;
       marks.put(
@@ -153,12 +155,12 @@ final class OperationRunner {
           name,
           targets,
           FaultMark.FAILED,
-          operations.means(),
+          means,
           detail,
           isRefusal ? Optional.of(Reason.REFUSED) : Optional.empty());
       return false;
     }
-    marks.put(id, name, targets, FaultMark.APPLIED, operations.means(), detail);
+    marks.put(id, name, targets, FaultMark.APPLIED, means, detail);
     if (operation instanceof Operation.Maintenance mode && mode.on()) {
       maintenance = Optional.of(id);
       maintenanceSinceNs = marks.nowNs();
@@ -166,8 +168,7 @@ final class OperationRunner {
     }
     if (operation instanceof Operation.Maintenance) {
       // The operation that switched maintenance on is marked as ended.
-      maintenance.ifPresent(
-          on -> marks.put(on, name, targets, FaultMark.HEALED, operations.means(), "ended"));
+      maintenance.ifPresent(on -> marks.put(on, name, targets, FaultMark.HEALED, means, "ended"));
       maintenance = Optional.empty();
     }
     marks.put(
@@ -175,7 +176,7 @@ final class OperationRunner {
         name,
         targets,
         FaultMark.HEALED,
-        operations.means(),
+        means,
         "nothing to heal",
         Optional.of(Reason.NOTHING_TO_HEAL));
     return true;

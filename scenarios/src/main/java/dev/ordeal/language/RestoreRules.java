@@ -47,7 +47,9 @@ final class RestoreRules {
                 problems.add(
                     place,
                     "there is no step `restore-point: " + name + "`",
-                    Suggestion.hint(name, List.copyOf(names))));
+                    names.size() == 1
+                        ? "add that step at the moment to restore, or use `latest`"
+                        : Suggestion.hint(name, List.copyOf(names))));
       }
     }
   }

@@ -3,9 +3,11 @@ package dev.ordeal.language;
 import static dev.ordeal.language.ScenarioForm.*;
 
 import dev.ordeal.environment.plan.AgentPlan;
+import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
@@ -21,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Checks the rules for a scenario that its syntax cannot express. */
 final class ScenarioRules {
@@ -64,6 +68,7 @@ final class ScenarioRules {
         RestoreRules.check(file, steps, plan.get(), problems);
       }
       sessions(file, plan.get(), problems);
+      slot(file, plan.get(), problems);
       firstLeader(file, plan.get(), problems);
       ApplicationForm.check(file, problems);
       file.get(WORKLOAD)
@@ -73,6 +78,29 @@ final class ScenarioRules {
       }
     }
     return needs;
+  }
+
+  /** The simulation has neither databases nor plugins, and would not show this mistake. */
+  private static void slot(Values file, EnvironmentPlan plan, Problems problems) {
+    Optional<Values> workload =
+        file.get(WORKLOAD).filter(load -> load.get(ScenarioForm.CONSUMER).isPresent());
+    if (workload.isEmpty() || !plan.offers(Capability.MANAGED_SETTINGS)) {
+      return;
+    }
+    String name = workload.get().need(ScenarioForm.CONSUMER).slot();
+    JsonNode slot =
+        JsonMapper.shared()
+            .valueToTree(DynamicConfiguration.of(plan, Map.of()))
+            .path("slots")
+            .path(name);
+    if (!slot.isMissingNode()
+        && !(slot.path("database").asString("").equals("ordeal")
+            && slot.path("plugin").asString("").matches("pgoutput|test_decoding"))) {
+      problems.add(
+          workload.get().keyOf(ScenarioForm.CONSUMER),
+          "the consumer cannot read the slot `" + name + "`",
+          "declare it with `database: ordeal`, and the plugin pgoutput or test_decoding");
+    }
   }
 
   private static void firstLeader(Values file, EnvironmentPlan plan, Problems problems) {

@@ -13,6 +13,19 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 class LibraryTest {
+  private static final List<String> WITHOUT_INCIDENTS =
+      List.of(
+          "canaries",
+          "production",
+          "commands",
+          "health",
+          "busy",
+          "fast-failover",
+          "maintenance",
+          "backups",
+          "streams",
+          "alerts");
+
   private static final Path LIBRARY =
       Path.of(System.getProperty("ordeal.home"), "scenarios/library");
 
@@ -26,13 +39,9 @@ class LibraryTest {
   @TestFactory
   Stream<DynamicTest> every_scenario_of_an_incident_links_its_source() throws IOException {
     return files().stream()
-        .filter(file -> !file.startsWith(LIBRARY.resolve("canaries")))
-        .filter(file -> !file.startsWith(LIBRARY.resolve("production")))
-        .filter(file -> !file.startsWith(LIBRARY.resolve("commands")))
-        .filter(file -> !file.startsWith(LIBRARY.resolve("health")))
-        .filter(file -> !file.startsWith(LIBRARY.resolve("busy")))
+        .filter(
+            file -> WITHOUT_INCIDENTS.stream().map(LIBRARY::resolve).noneMatch(file::startsWith))
         .filter(file -> !file.endsWith("consul-agent-of-the-primary-dies.yaml"))
-        .filter(file -> !file.startsWith(LIBRARY.resolve("fast-failover")))
         .map(file ->
             dynamicTest(
                 file.getFileName().toString(),

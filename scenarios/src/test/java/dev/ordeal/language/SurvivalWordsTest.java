@@ -62,6 +62,24 @@ class SurvivalWordsTest {
   }
 
   @Test
+  void a_slot_that_the_consumer_cannot_read_is_refused() throws IOException {
+    String text =
+        """
+        scenario: s
+        environment: { based-on: three-nodes, agent: { configuration: { slots: { feed: { type: logical, database: shop, plugin: pgoutput } } } } }
+        workload: { writes: 50/s, consumer: { slot: feed } }
+        steps: [kill: leader]
+        promises: { changes-delivered: {} }
+        """;
+
+    assertThat(ScenarioReader.read(Files.writeString(folder.resolve("s.yaml"), text), problems))
+        .isEmpty();
+    assertThat(problems.inOrder())
+        .extracting(Problem::message)
+        .containsExactly("the consumer cannot read the slot `feed`");
+  }
+
+  @Test
   void a_missing_rule_file_is_named() throws IOException {
     assertThat(read("kill: leader", "false-alerts: { exactly: 0 }", "alerts: { rules: mine.yml }"))
         .isEmpty();

@@ -26,6 +26,10 @@ import java.util.stream.Stream;
 
 /** Reads the result of a standard failure from the evidence and the verdicts of its run. */
 public final class RunReading {
+  /** The promises whose measurements have no column in the table. */
+  private static final List<String> WITH_FIGURES =
+      List.of("backup-restores", "changes-delivered", "alert-fires", "longest-pause");
+
   private static final String READ_ONLY = "25006";
 
   private final Run run;
@@ -81,7 +85,8 @@ public final class RunReading {
     judgement.verdicts().stream()
         .filter(each ->
             each.outcome() == Outcome.FAIL
-                && (failure.concernsFeature() || harms.stream().allMatch(Harm.AT_RISK::equals)))
+                ? failure.concernsFeature() || harms.stream().allMatch(Harm.AT_RISK::equals)
+                : each.outcome() == Outcome.PASS && WITH_FIGURES.contains(each.promise()))
         .map(Verdict::words)
         .forEach(remarks::add);
     double lag = failure == StandardFailure.LAGGING_REPLICATION ? objective.lag() : 0;

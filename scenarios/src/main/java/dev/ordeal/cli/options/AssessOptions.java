@@ -57,8 +57,8 @@ public final class AssessOptions {
   @Option(
       names = "--alerts",
       paramLabel = "RULES",
-      description = "Your Prometheus rule file or, for a drill, the URL of your Prometheus.")
-  private @Nullable String alerts;
+      description = "Your Prometheus rule files or, for a drill, the URL of your Prometheus.")
+  private List<String> alerts = List.of();
 
   @Option(
       names = "--alert-labels",
@@ -91,7 +91,7 @@ public final class AssessOptions {
   /** The same for the same options. */
   public String identity() {
     return Arrays.asList(rto, rpo, quick, only, without, noProof, world, seed)
-        + (alerts == null ? "" : alerts + alertLabels);
+        + (alerts.isEmpty() ? "" : alerts.toString() + alertLabels);
   }
 
   public Assessor.Request request(boolean mayLoseCommits, List<String> errors) {
@@ -125,18 +125,30 @@ public final class AssessOptions {
         TrialOptions.isSimulated(world, errors) && !plan,
         Seeds.orRandom(seed),
         mayLoseCommits,
-        Optional.ofNullable(alerts).map(given -> alertSource(given, errors)));
+        alertSource(errors));
   }
 
   /** Returns the value of a scenario's key {@code alerts}. */
-  private String alertSource(String given, List<String> errors) {
+  private Optional<String> alertSource(List<String> errors) {
+    if (alerts.isEmpty()) {
+      if (!alertLabels.isEmpty()) {
+        errors.add(
+            "--alert-labels has no effect without --alerts; add your rule file or the URL of your"
+                + " Prometheus");
+      }
+      return Optional.empty();
+    }
+    String given =
+        alerts.stream().filter(each -> each.matches("https?:/.*")).findFirst().orElse("");
     ObjectNode source = JsonMapper.shared().createObjectNode();
-    boolean isUrl = given.matches("https?:/.*");
+    boolean isUrl = !given.isEmpty();
     if (isUrl) {
       if (!given.matches("https?://[^?#@\\s]+")) {
         errors.add(
             "--alerts: use a URL without a login or a query; put a login into"
                 + " ORDEAL_PROMETHEUS_AUTHORIZATION");
+      } else if (alerts.size() > 1) {
+        errors.add("--alerts: name either rule files or one URL");
       } else if (alertLabels.isEmpty()) {
         errors.add(
             "--alerts: your Prometheus also has the alerts of other systems; select this cluster's"
@@ -144,13 +156,17 @@ public final class AssessOptions {
       }
       source.put("prometheus", given);
     } else {
-      if (!Files.isRegularFile(Path.of(given))) {
-        errors.add(
-            "--alerts: there is no file "
-                + TerminalText.line(given)
-                + "; name a file of Prometheus rules");
+      for (String file : alerts) {
+        if (!Files.isRegularFile(Path.of(file))) {
+          errors.add(
+              "--alerts: there is no file "
+                  + TerminalText.line(file)
+                  + "; name a file of Prometheus rules");
+        }
+        source
+            .withArrayProperty("rules")
+            .add(Path.of(file).toAbsolutePath().normalize().toString());
       }
-      source.put("rules", Path.of(given).toAbsolutePath().normalize().toString());
     }
     for (String label : alertLabels) {
       String[] parts = label.split("=", 2);
@@ -163,7 +179,7 @@ public final class AssessOptions {
                 + "; write it as scope=shop");
       }
     }
-    return source.toString();
+    return Optional.of(source.toString());
   }
 
   private static Optional<Double> seconds(

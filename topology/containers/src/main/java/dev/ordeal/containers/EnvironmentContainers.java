@@ -56,6 +56,7 @@ public final class EnvironmentContainers implements ContainerSet {
   private final World world;
   private final EnvironmentPlan plan;
 
+  private volatile boolean hasExporters;
   private final Map<NodeName, String> updatedImages = new ConcurrentHashMap<>();
 
   /** The stopped containers that nodes had before an update, which are kept for their logs. */
@@ -203,6 +204,23 @@ public final class EnvironmentContainers implements ContainerSet {
       throw new EnvironmentFailed(
           "could not start " + image + ": " + Throwables.getRootCause(e).getMessage(), e);
     }
+    if (hasExporters) {
+      startExporter(node);
+    }
+  }
+
+  /** Starts postgres_exporter on every node, and again in each of their later containers. */
+  void startExporters() {
+    hasExporters = true;
+    plan.nodes().forEach(this::startExporter);
+  }
+
+  private void startExporter(NodeName node) {
+    member(node)
+        .execDetached(
+            "postgres",
+            "start-exporter",
+            plan.security().tls().isPresent() ? "require" : "disable");
   }
 
   /** Empty while the node has its first container. */

@@ -39,22 +39,18 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * A Prometheus that scrapes the members past their links, with an exporter for each PostgreSQL
- * server.
- */
+/** A Prometheus that scrapes the members past their links. */
 final class PrometheusContainer implements Alerts {
   static final String IMAGE = "ordeal/prometheus:local";
 
   private static final NodeName NAME = new NodeName("ordeal-prometheus");
   private static final int HOST = 9;
   private static final int PORT = 9090;
-  private static final int FIRST_EXPORTER = 9187;
+  private static final int EXPORTER_PORT = 9187;
   private static final String FOLDER = "/etc/ordeal/";
   private static final String EXPORTER_ROLE = "ordeal_exporter";
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
@@ -97,8 +93,9 @@ final class PrometheusContainer implements Alerts {
     try (var _ = Waiting.begin(world, "Prometheus to scrape the members")) {
       if (!prometheus.exported().isEmpty()) {
         prometheus.addExporterRole(logins);
+        containers.startExporters();
       }
-      prometheus.run(world, logins.workload().password());
+      prometheus.run(world);
       return prometheus;
     } catch (RuntimeException e) {
       prometheus.close();
@@ -140,25 +137,10 @@ final class PrometheusContainer implements Alerts {
     }
   }
 
-  private void run(World world, String password) {
+  private void run(World world) {
     SequencedMap<String, Map<NodeName, Endpoint>> jobs = jobs();
     MemberContainerPlan declared =
         MemberContainerPlan.bare(NAME, IMAGE, address(), Map.of())
-            .withVariables(
-                Map.of(
-                    "SERVERS",
-                    exported().stream()
-                        .map(node ->
-                            containers.addresses().of(node, ServicePorts.POSTGRESQL).toString())
-                        .collect(Collectors.joining(" ")),
-                    "FIRST_PORT",
-                    "" + FIRST_EXPORTER,
-                    "DATA_SOURCE_USER",
-                    EXPORTER_ROLE,
-                    "DATA_SOURCE_PASS",
-                    password,
-                    "PGSSLMODE",
-                    plan.security().tls().isPresent() ? "require" : "disable"))
             .withFile(FOLDER + "prometheus.yml", configuration(jobs));
     for (int i = 0; i < rules.size(); i++) {
       declared = declared.withFile(ruleFile(i), rules.get(i));
@@ -215,12 +197,7 @@ final class PrometheusContainer implements Alerts {
                 jobs.computeIfAbsent(job, _ -> new LinkedHashMap<>())
                     .put(each.getKey(), each.getValue()));
     add.accept("patroni", at(plan.nodes(), ServicePorts.REST));
-    add.accept(
-        "postgres",
-        exported().stream()
-            .map(node ->
-                Map.entry(
-                    node, new Endpoint("127.0.0.1", FIRST_EXPORTER + plan.nodes().indexOf(node)))));
+    add.accept("postgres", at(exported(), EXPORTER_PORT));
     if (plan.store().kind() == StoreKind.DEFAULT) {
       add.accept(
           StoreKind.DEFAULT.product(), at(plan.store().members(), StoreKind.DEFAULT.clientPort()));

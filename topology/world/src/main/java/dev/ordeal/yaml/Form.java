@@ -83,7 +83,8 @@ public record Form(String what, List<Field<?>> fields) implements Shape<Values> 
     return onlyCandidate(node)
         .filter(_ -> !text.isEmpty())
         .map(field -> "did you mean `{ " + field.name() + ": " + text + " }`?")
-        .orElseGet(() -> "valid keys are " + String.join(", ", names()));
+        .orElseGet(() ->
+            names().isEmpty() ? "write `{}`" : "valid keys are " + String.join(", ", names()));
   }
 
   /**

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
@@ -171,11 +170,14 @@ final class EnvironmentForm {
           Shapes.either(
               node ->
                   node instanceof LocatedNode.Scalar word
-                      && word.text().toLowerCase(Locale.ROOT).startsWith("pg"),
-              Scalars.oneOf(
-                  "a kind of archive",
-                  new LinkedHashMap<>(
-                      Map.of("pgbackrest", Optional.of(ARCHIVE_COMMAND + " pgbackrest")))),
+                      && !word.text().matches("(?i)on|off|true|false"),
+              Scalars.scalar(
+                  "`on`, `off` or `pgbackrest`",
+                  Shape.schema("enum", List.of("pgbackrest")),
+                  "",
+                  text ->
+                      Optional.of(Optional.of(ARCHIVE_COMMAND + " pgbackrest"))
+                          .filter(_ -> text.equalsIgnoreCase("pgbackrest"))),
               Scalars.SWITCH.map(on -> Optional.of(ARCHIVE_COMMAND).filter(_ -> on))),
           "Whether the nodes archive WAL to a shared volume, and restore from it; `pgbackrest` does"
               + " so with that program.");
