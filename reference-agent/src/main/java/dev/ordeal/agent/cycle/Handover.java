@@ -91,14 +91,14 @@ final class Handover {
     // Read while clients can still write: reading it after the stop would prolong the outage.
     StoreView store = parts.dcs().read();
     requireLead(work.isCurrent() && store.isLeader(seen.me()));
-    long revision = seen.dueRequest().orElseThrow().revision();
-    // The other members resume the poolers for a dead leader only if they know of its request.
-    if (poolers.isConfigured()
-        && store.failover().filter(request -> request.revision() == revision).isEmpty()) {
-      throw new PortFailure.Refused(
-          "switchover canceled: its request was withdrawn during the checkpoint; try again");
-    }
-    Runnable resume = poolers.begin(revision);
+    Runnable resume =
+        poolers.begin(
+            store
+                .failover()
+                .filter(now ->
+                    seen.dueRequest()
+                        .map(ManualFailover::revision)
+                        .equals(Optional.of(now.revision()))));
     try {
       requireLead(work.isCurrent());
       stepDown(seen, store, candidates, stopLimit, work, mayLead, resume);

@@ -50,16 +50,21 @@ final class PoolerPause {
   /**
    * Pauses the poolers.
    *
-   * @param revision that of the request
+   * @param pending the request; empty if it is no longer in the store
    * @return to be run once this server has stopped, or is not going to; idempotent
    */
-  Runnable begin(long revision) {
+  Runnable begin(Optional<ManualFailover> pending) {
     Optional<Duration> longest = longestPause();
     if (longest.isEmpty()) {
       return () -> {};
     }
+    // The other members resume the poolers for a dead leader only if they know of its request.
+    if (pending.isEmpty()) {
+      throw new PortFailure.Refused(
+          "switchover canceled: its request was withdrawn during the checkpoint; try again");
+    }
     generation.incrementAndGet();
-    var task = new End(revision, longest.get());
+    var task = new End(pending.get().revision(), longest.get());
     Mailbox<Boolean> stopped = world.mailbox();
     try {
       configured.orElseThrow().pause();
@@ -99,10 +104,6 @@ final class PoolerPause {
           request = Optional.of(new Request(each.revision, each.leader, true));
           standIn(each, longest.get());
         });
-  }
-
-  boolean isConfigured() {
-    return longestPause().isPresent();
   }
 
   private Optional<Duration> longestPause() {

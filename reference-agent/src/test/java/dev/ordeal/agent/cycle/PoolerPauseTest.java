@@ -1,6 +1,7 @@
 package dev.ordeal.agent.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.agent.policy.model.ManualFailover;
 import dev.ordeal.world.SimulatedWorld;
@@ -78,7 +79,7 @@ class PoolerPauseTest {
   @Test
   void the_leader_resumes_after_its_stop_and_when_the_route_has_a_primary() {
     simulate((pause, isPausedAfter) -> {
-      Runnable stopped = pause.begin(1);
+      Runnable stopped = pause.begin(request(1));
       assertThat(isPausedAfter.test(2)).as("the route still leads to this server").isTrue();
       console.hasPrimary = false;
       stopped.run();
@@ -93,7 +94,7 @@ class PoolerPauseTest {
     simulate((pause, isPausedAfter) -> {
       console.hasPrimary = false;
       console.answers = false;
-      Runnable _ = pause.begin(1);
+      Runnable _ = pause.begin(request(1));
       assertThat(isPausedAfter.test(40)).isTrue();
       console.answers = true;
       assertThat(isPausedAfter.test(1)).isFalse();
@@ -136,7 +137,7 @@ class PoolerPauseTest {
   void a_later_request_that_never_ends_does_not_prolong_the_pause_beyond_its_timeout() {
     simulate((pause, isPausedAfter) -> {
       pause.keep(request(1), LEADER);
-      Runnable stopped = pause.begin(1);
+      Runnable stopped = pause.begin(request(1));
       pause.keep(request(2), LEADER);
       stopped.run();
       assertThat(isPausedAfter.test(29)).isTrue();
@@ -151,6 +152,14 @@ class PoolerPauseTest {
       pause.keep(Optional.empty(), LEADER);
       pause.keep(Optional.empty(), Optional.of("node2"));
       assertThat(isPausedAfter.test(60)).isTrue();
+    });
+  }
+
+  @Test
+  void nothing_is_paused_for_a_request_that_the_others_have_forgotten() {
+    simulate((pause, isPausedAfter) -> {
+      assertThatThrownBy(() -> pause.begin(Optional.empty())).hasMessageContaining("withdrawn");
+      assertThat(isPausedAfter.test(0)).isFalse();
     });
   }
 }
