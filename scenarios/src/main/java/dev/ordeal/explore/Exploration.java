@@ -43,6 +43,7 @@ public final class Exploration {
   public static final int LATEST_GENERATOR = 4;
 
   private static final int ENVIRONMENTS_OF_FIRST_GENERATOR = 7;
+  private static final int ENVIRONMENTS_OF_LATER_GENERATORS = 8;
   private static final int REPEAT_EVERY = 100;
 
   /** The promise that is reported as broken if the second run gave other evidence. */
@@ -179,8 +180,12 @@ public final class Exploration {
 
   /** The environments that a version of the generator uses unless it is given others. */
   public static List<String> defaultEnvironments(int generator) {
-    List<String> all = EnvironmentLibrary.shippedNames();
-    return generator == FIRST_GENERATOR ? all.subList(0, ENVIRONMENTS_OF_FIRST_GENERATOR) : all;
+    return EnvironmentLibrary.shippedNames()
+        .subList(
+            0,
+            generator == FIRST_GENERATOR
+                ? ENVIRONMENTS_OF_FIRST_GENERATOR
+                : ENVIRONMENTS_OF_LATER_GENERATORS);
   }
 
   /** The name of a file or folder, with the store appended unless it is the default one. */

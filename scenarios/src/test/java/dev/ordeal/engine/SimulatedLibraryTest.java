@@ -35,9 +35,26 @@ final class SimulatedLibraryTest {
       // left open; the canary breaks its promise only under an agent without a guardian.
       Map.of("canaries/sessions-left-open", List.of("old-sessions-closed"));
 
+  /** Many scenarios of these folders need containers. */
+  private static final List<String> PARTLY_SIMULATED =
+      List.of(
+          "library/production",
+          "library/health",
+          "library/maintenance",
+          "library/backups",
+          "library/streams",
+          "library/alerts");
+
   private static final List<String> CANARIES_OF_CONTAINERS =
       List.of(
           "canaries/unprotected",
+          "canaries/alert-has-a-wrong-metric",
+          "canaries/alert-waits-too-long",
+          "canaries/archive-lacks-a-history-file",
+          "canaries/archive-lacks-a-segment",
+          "canaries/backup-is-damaged",
+          "canaries/pooler-is-not-paused",
+          "canaries/slot-is-created-again",
           "canaries/blackout-without-fsync",
           "canaries/damaged-archive",
           "canaries/damaged-data",
@@ -92,8 +109,8 @@ final class SimulatedLibraryTest {
             // Only the reference agent is simulated, so scenarios that replace the agent are left
             // out.
             .filter(file -> SimulatedRun.read(file).plan().agent().later().isEmpty())
-            .filter(file -> !file.startsWith("library/production") || isSimulated(file))
-            .filter(file -> !file.startsWith("library/health") || isSimulated(file))
+            .filter(
+                file -> PARTLY_SIMULATED.stream().noneMatch(file::startsWith) || isSimulated(file))
             .filter(file -> !file.startsWith("library/commands"))
             .filter(file -> !file.startsWith("library/busy"))
             .filter(file -> !CANARIES_OF_CONTAINERS.contains(name(file)))
@@ -104,7 +121,6 @@ final class SimulatedLibraryTest {
     return files;
   }
 
-  /** Many scenarios of these folders need containers. */
   private static boolean isSimulated(Path file) {
     return Simulation.takes(SimulatedRun.read(file), new Problems());
   }

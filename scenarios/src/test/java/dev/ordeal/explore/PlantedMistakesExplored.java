@@ -1,6 +1,5 @@
 package dev.ordeal.explore;
 
-import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.simulation.mistakes.PlantedBug;
 import java.io.IOException;
@@ -32,7 +31,8 @@ final class PlantedMistakesExplored {
     List<String> environments =
         List.of(
             System.getProperty(
-                    "ordeal.environments", String.join(",", EnvironmentLibrary.shippedNames()))
+                    "ordeal.environments",
+                    String.join(",", Exploration.defaultEnvironments(Exploration.LATEST_GENERATOR)))
                 .split(",", -1));
     StoreKind store =
         StoreKind.valueOf(System.getProperty("ordeal.store", "etcd").toUpperCase(Locale.ROOT));

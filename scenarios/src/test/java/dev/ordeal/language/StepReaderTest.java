@@ -81,7 +81,8 @@ final class StepReaderTest {
           .first()
           .asString()
           .contains(
-              "steps that only wait, expect or blind a sensor can be used only in a scenario file");
+              "steps that wait, expect, blind a sensor or prepare a restore can be used only in a"
+                  + " scenario file");
     }
     assertThat(problemsOf("kill: leader\nafter: 5s"))
         .containsExactly("step:2:1: `after` is only supported in scenarios; remove it");

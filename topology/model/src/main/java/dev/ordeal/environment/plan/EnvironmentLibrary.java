@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * ships on its class path. Others are given by the path of their file.
  */
 public final class EnvironmentLibrary {
+  /** Add new ones at the end: the generator of schedules takes the first ones by their number. */
   private static final List<String> SHIPPED =
       List.of(
           "three-nodes",
@@ -28,9 +29,9 @@ public final class EnvironmentLibrary {
           "three-nodes-least-times",
           "three-nodes-failsafe",
           "three-nodes-check-timeline",
-          "three-nodes-pooler",
           "five-stores",
-          "three-nodes-fast-failover");
+          "three-nodes-fast-failover",
+          "three-nodes-pooler");
 
   private static final List<String> EXTENSIONS = List.of(".yaml", ".yml");
   private static final String OWN_FOLDER = "environments";
