@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal</artifactId>
-  <version>1.0.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Ordeal</name>
   <description>Proves with numbers what a PostgreSQL high-availability environment survives</description>

@@ -4,7 +4,7 @@
   <!-- No parent: its versions of other libraries would replace those of the importing build. -->
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal-bom</artifactId>
-  <version>1.0.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Ordeal: bill of materials</name>
   <licenses>

@@ -1,5 +1,5 @@
 scenario: twenty switchovers through PgBouncer pause the writes for half a second
-about: Measures the pause. Its bound needs an otherwise idle machine, and Patroni does not meet it.
+about: Measures the pause. Its bound needs an otherwise idle machine.
 environment: three-nodes-pooler
 needs: pooler
 workload: { writes: 200/s, writers: 8, statement-limit: 20s, queue-limit: 20s }
@@ -17,3 +17,5 @@ promises:
   total-downtime: { at-most: 2min }
   leader-changes: { exactly: 21 }
   acknowledged-writes-lost: { exactly: 0 }
+expected:
+  patroni: { breaks: longest-pause, because: Patroni's switchover takes longer than half a second. }

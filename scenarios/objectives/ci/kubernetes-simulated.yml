@@ -25,7 +25,7 @@ spec:
       securityContext: { fsGroup: 65532 }
       containers:
         - name: trials
-          image: registry.example.com/ordeal-job:1.0.0
+          image: registry.example.com/ordeal-job:2.0.0
           workingDir: /certification
           env:
             # The same for all pods. Change it for each certification.

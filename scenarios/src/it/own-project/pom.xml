@@ -9,7 +9,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- OwnProjectIT gives those of the build. -->
-    <ordeal.version>1.0.0</ordeal.version>
+    <ordeal.version>2.0.0</ordeal.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <surefire-plugin.version>3.7.0</surefire-plugin.version>

@@ -9,7 +9,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-bom</artifactId><version>1.0.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>dev.ordeal</groupId><artifactId>ordeal-bom</artifactId><version>2.0.0</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 

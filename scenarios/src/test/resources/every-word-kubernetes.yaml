@@ -10,7 +10,7 @@ kubernetes:
   rest-api: off
   password-from: { secret: shop-app, key: password }
   authority-from: { secret: shop-ca, key: ca.crt }
-  image: registry.example.com/ordeal-job:1.0.0
+  image: registry.example.com/ordeal-job:2.0.0
   pull-secret: registry
   labels: { database-client: "true" }
   operator: cnpg-system/cnpg-controller-manager

@@ -60,7 +60,7 @@ public final class KubernetesForm implements ClusterForm {
   private static final Field<String> IMAGE =
       Field.required(
           "image",
-          DrillKeys.matching("\\w[\\w.:/@-]*", "registry.example.com/ordeal-job:1.0.0"),
+          DrillKeys.matching("\\w[\\w.:/@-]*", "registry.example.com/ordeal-job:2.0.0"),
           "The image of Ordeal's Job.");
   private static final Field<String> PULL_SECRET =
       Field.optional("pull-secret", NAME, "The Secret with which it is pulled.");
