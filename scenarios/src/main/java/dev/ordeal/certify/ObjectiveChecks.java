@@ -36,7 +36,7 @@ public final class ObjectiveChecks {
   static Optional<List<Check>> read(CertificationPlan plan, List<PlannedPromise> promises) {
     String lines =
         promises.stream()
-            .map(promise -> (promise.name() + ": " + promise.terms()).replaceAll("\\s+", " "))
+            .map(promise -> (promise.name() + ": " + promise.terms()).replaceAll("[\\r\\n]", " "))
             .collect(Collectors.joining("\n"));
     var problems = new Problems();
     return LocatedYaml.read(FILE, lines, problems)

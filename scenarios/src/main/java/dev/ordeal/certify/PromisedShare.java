@@ -2,7 +2,9 @@ package dev.ordeal.certify;
 
 import dev.ordeal.yaml.LocatedNode;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A promise of an objective file, with the share of trials in which it must hold.
@@ -11,6 +13,10 @@ import java.util.stream.Collectors;
  * @param share the share of trials in which it must hold; empty for every trial
  */
 record PromisedShare(LocatedNode.Entry entry, Optional<Double> share) {
+  /** A number, with or without a unit, or a word. */
+  private static final Pattern PLAIN =
+      Pattern.compile("(?!(?i)null$)[\\w.][\\w./+-]*( ?[a-zA-Z%]+)?");
+
   String name() {
     return entry.key().text();
   }
@@ -20,12 +26,21 @@ record PromisedShare(LocatedNode.Entry entry, Optional<Double> share) {
     if (!(entry.value() instanceof LocatedNode.Mapping mapping) || mapping.entries().isEmpty()) {
       return "{}";
     }
-    // All terms are numbers, with or without a unit, or single words.
+
     return mapping.entries().stream()
-        .map(term ->
-            term.key().text()
-                + ": "
-                + (term.value() instanceof LocatedNode.Scalar value ? value.text().strip() : ""))
+        .map(term -> term.key().text() + ": " + written(term.value()))
         .collect(Collectors.joining(", ", "{ ", " }"));
+  }
+
+  private static String written(LocatedNode value) {
+    return switch (value) {
+      case LocatedNode.Scalar text when PLAIN.matcher(text.text()).matches() -> text.text();
+      case LocatedNode.Scalar text -> JsonMapper.shared().writeValueAsString(text.text());
+      case LocatedNode.Sequence list ->
+          list.items().stream()
+              .map(PromisedShare::written)
+              .collect(Collectors.joining(", ", "[", "]"));
+      default -> "";
+    };
   }
 }

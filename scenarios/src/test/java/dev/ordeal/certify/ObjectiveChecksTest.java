@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,27 @@ class ObjectiveChecksTest {
             """);
 
     assertThat(checksOfPlan(file)).containsExactly(new ReadsMisrouted(0, meant));
+  }
+
+  @Test
+  void a_query_and_its_result_keep_their_text(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("restore.yaml"),
+            """
+            scenario: restore
+            environment: { based-on: three-nodes, archive: on }
+            workload: { writes: 10/s }
+            steps: [backup: {}]
+            promises:
+              backup-restores:
+                query: |
+                  select 'a,  b: }' -- "text"
+                  from orders # 1
+                result: "a,  b: }"
+            """);
+
+    assertThat(checksOfPlan(file)).singleElement().isIn(read(file).promises());
   }
 
   private static Scenario read(Path file) {

@@ -40,6 +40,8 @@ class DocumentsTest {
   /** Look like names from Ordeal's code, but are not. */
   private static final Set<String> OTHER_NAMES =
       Set.of(
+          "AgentDown",
+          "Authorization",
           "AutoClose",
           "DataSource",
           "DynamicTest",
