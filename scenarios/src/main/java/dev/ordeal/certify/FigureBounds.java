@@ -7,6 +7,9 @@ import java.util.regex.Pattern;
 
 /** The values that the terms of a promise allow, in the unit of its figure; infinite if open. */
 record FigureBounds(double least, double most) {
+  /** Such as a query. */
+  private static final Pattern QUOTED = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"");
+
   static FigureBounds of(String terms, String unit) {
     return new FigureBounds(
         number("at-least|exactly", terms, unit).orElse(Double.NEGATIVE_INFINITY),
@@ -19,7 +22,8 @@ record FigureBounds(double least, double most) {
   }
 
   private static Optional<Double> number(String keys, String terms, String unit) {
-    Matcher bound = Pattern.compile("(?:" + keys + "): ([^,}]+)").matcher(terms);
+    Matcher bound =
+        Pattern.compile("(?:" + keys + "): ([^,}]+)").matcher(QUOTED.matcher(terms).replaceAll(""));
     if (!bound.find()) {
       return Optional.empty();
     }

@@ -84,6 +84,12 @@ class ObjectiveChecksTest {
     assertThat(checksOfPlan(file)).singleElement().isIn(read(file).promises());
   }
 
+  @Test
+  void the_text_of_a_query_is_no_bound() {
+    assertThat(FigureBounds.first("{ query: \"select '\\\"within: 1s,'\", within: 30s }", "s"))
+        .contains(30.0);
+  }
+
   private static Scenario read(Path file) {
     return ScenarioReader.read(file, new Problems()).orElseThrow();
   }
