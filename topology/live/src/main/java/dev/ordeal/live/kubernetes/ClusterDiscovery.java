@@ -1,6 +1,7 @@
 package dev.ordeal.live.kubernetes;
 
 import com.google.common.net.UrlEscapers;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.DrillFault;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;

@@ -1,5 +1,6 @@
 package dev.ordeal.environment.running;
 
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Range;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;

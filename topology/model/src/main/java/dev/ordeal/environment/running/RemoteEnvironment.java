@@ -1,5 +1,6 @@
 package dev.ordeal.environment.running;
 
+import dev.ordeal.environment.EnvironmentFailed;
 import dev.ordeal.environment.Link;
 import dev.ordeal.environment.plan.LinkList;
 import dev.ordeal.evidence.Recorder;
