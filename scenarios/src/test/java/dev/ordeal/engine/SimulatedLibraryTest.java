@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.fulltier.LibraryRun;
 import dev.ordeal.language.Scenario;
+import dev.ordeal.promises.Capability;
 import dev.ordeal.trials.Simulation;
 import dev.ordeal.trials.StoreChoice;
 import dev.ordeal.yaml.Problems;
@@ -93,7 +94,7 @@ final class SimulatedLibraryTest {
     List<Path> files =
         files().stream()
             .filter(file -> all || name(file).contains("store"))
-            .filter(file -> !file.startsWith("library/fast-failover"))
+            .filter(file -> !SimulatedRun.read(file).plan().offers(Capability.FAST_FAILOVER))
             .filter(file -> !file.startsWith("library/consul"))
             .toList();
     assertThat(files).hasSizeGreaterThan(10);
