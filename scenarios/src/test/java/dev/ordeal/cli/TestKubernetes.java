@@ -2,11 +2,13 @@ package dev.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -132,7 +134,18 @@ final class TestKubernetes implements AutoCloseable {
     Map<String, String> variables = new HashMap<>(variables());
     variables.put("KUBECONFIG", keys.resolve(user + ".conf").toString());
     variables.put("XDG_STATE_HOME", folder + "/state");
-    return CommandLineProcess.start(folder, variables, arguments);
+    String classPath = packagedJar() + File.pathSeparator + System.getProperty("java.class.path");
+    return CommandLineProcess.start(folder, variables, List.of("-cp", classPath), arguments);
+  }
+
+  /** The Job accepts only its own version of Ordeal, and only the jar has a version. */
+  private static Path packagedJar() throws IOException {
+    try (var jars =
+        Files.newDirectoryStream(
+            Path.of(System.getProperty("ordeal.home"), "scenarios/target"),
+            "ordeal-scenarios-*[0-9].jar")) {
+      return jars.iterator().next();
+    }
   }
 
   String ordeal(String user, int exitCode, String... arguments)
