@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** The values that the terms of a promise allow, in the unit of its figure; infinite if open. */
 record FigureBounds(double least, double most) {
-  /** Such as a query. */
+  /** Text such as a query, which may have the words of a bound. A quoted bound has no colon. */
   private static final Pattern QUOTED = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"");
 
   static FigureBounds of(String terms, String unit) {
@@ -23,7 +23,14 @@ record FigureBounds(double least, double most) {
 
   private static Optional<Double> number(String keys, String terms, String unit) {
     Matcher bound =
-        Pattern.compile("(?:" + keys + "): ([^,}]+)").matcher(QUOTED.matcher(terms).replaceAll(""));
+        Pattern.compile("(?:" + keys + "): ([^,}]+)")
+            .matcher(
+                QUOTED
+                    .matcher(terms)
+                    .replaceAll(text ->
+                        text.group().contains(":")
+                            ? ""
+                            : Matcher.quoteReplacement(text.group().replace("\"", ""))));
     if (!bound.find()) {
       return Optional.empty();
     }

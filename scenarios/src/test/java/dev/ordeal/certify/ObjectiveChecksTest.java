@@ -90,6 +90,11 @@ class ObjectiveChecksTest {
         .contains(30.0);
   }
 
+  @Test
+  void a_quoted_bound_is_still_a_bound() {
+    assertThat(FigureBounds.of("{ at-most: \" 30s\" }", "s").most()).isEqualTo(30.0);
+  }
+
   private static Scenario read(Path file) {
     return ScenarioReader.read(file, new Problems()).orElseThrow();
   }
