@@ -53,7 +53,8 @@ public final class Timeouts {
    * before and afterwards was a standby in between; one that answers queries but not commits waits
    * for a synchronous standby. One that rejected writes before and had exited afterwards, while its
    * agent was stopping it, was in the last stage of a shutdown, in which PostgreSQL leaves new
-   * connections unanswered.
+   * connections unanswered. One that had exited before and afterwards, in a pod that was being
+   * deleted, had only lost its address before the kubelet reported its end.
    */
   public static List<Span> hidingCommits(Run run, String node, long maxNs) {
     List<Event.CommitProbe> probes =
@@ -75,7 +76,12 @@ public final class Timeouts {
                   run,
                   new Span(node, probes.get(first - 1).sentNs(), probes.get(end).atNs()),
                   maxNs);
-      if (end > first && !isStandby && !isShutdown) {
+      boolean isRemoved =
+          end > first
+              && is(probes, first - 1, CommitResult.REFUSED)
+              && is(probes, end, CommitResult.REFUSED)
+              && isBeingDeleted(run, node, probes.get(first - 1).sentNs());
+      if (end > first && !isStandby && !isShutdown && !isRemoved) {
         var silence = new Span(node, probes.get(first).sentNs(), probes.get(end - 1).atNs());
         betweenFaults(run, silence).stream()
             .filter(part -> isSilent(run, part, maxNs))
@@ -101,6 +107,21 @@ public final class Timeouts {
       }
     }
     return span.toNs() <= knownUntilNs;
+  }
+
+  /** Behind a cut, the kubelet may not know of the deletion, and may start the server again. */
+  private static boolean isBeingDeleted(Run run, String node, long atNs) {
+    return run.faults().stream()
+            .noneMatch(fault -> fault.fault().equals("cut") && fault.concerns(node))
+        && run.evidence()
+            .of(Event.KubernetesChange.class)
+            .filter(change ->
+                change.aspect() == Event.KubernetesChange.Aspect.DELETION
+                    && change.object().equals(node)
+                    && change.atNs() <= atNs)
+            .reduce((_, last) -> last)
+            .filter(change -> change.nodes().contains(node))
+            .isPresent();
   }
 
   private static boolean is(List<Event.CommitProbe> probes, int index, CommitResult result) {

@@ -596,7 +596,7 @@ public sealed interface Event {
    *
    * @param object the name of the pod, Service or cluster
    * @param nodes for a leader, the member that is named; for endpoints, the ready ones; for a pod,
-   *     itself if it is ready
+   *     itself if it is ready; for its deletion, itself if that has been requested
    */
   record KubernetesChange(long atNs, Aspect aspect, String object, List<String> nodes, String words)
       implements Event {
@@ -605,6 +605,8 @@ public sealed interface Event {
       EVENT,
       /** The address, readiness or role label of a pod. */
       POD,
+      /** Whether a pod is being deleted. */
+      DELETION,
       /** The member that the operator or Patroni wants to be the primary. */
       LEADER,
       /** The members behind the Service for writes. */

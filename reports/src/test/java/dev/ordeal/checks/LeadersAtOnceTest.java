@@ -334,6 +334,29 @@ class LeadersAtOnceTest {
   }
 
   @Test
+  void a_deleted_pod_whose_server_has_exited_may_lose_its_address_before_its_end_is_reported() {
+    Runs.passes(
+        ONE, silentBetween(CommitResult.REFUSED, CommitResult.REFUSED).add(deletion(500, "node1")));
+    for (var run :
+        List.of(
+            silentBetween(CommitResult.REFUSED, CommitResult.REFUSED),
+            silentBetween(CommitResult.REFUSED, CommitResult.REFUSED).add(deletion(3_000, "node1")),
+            silentBetween(CommitResult.REFUSED, CommitResult.REFUSED)
+                .add(deletion(200, "node1"))
+                .add(deletion(500)),
+            silentBetween(CommitResult.READ_ONLY, CommitResult.REFUSED).add(deletion(500, "node1")),
+            silentBetween(CommitResult.REFUSED, CommitResult.READ_ONLY)
+                .add(deletion(500, "node1")))) {
+      Runs.cannotSay(ONE, run, "did not answer");
+    }
+  }
+
+  private static Event deletion(long atMs, String... pods) {
+    return new Event.KubernetesChange(
+        atMs * 1_000_000, Event.KubernetesChange.Aspect.DELETION, "node1", List.of(pods), "");
+  }
+
+  @Test
   void a_cut_in_a_drill_does_not_excuse_a_silent_node() {
     for (String fault : List.of("cut", "power-off")) {
       var run =

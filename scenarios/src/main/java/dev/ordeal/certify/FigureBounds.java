@@ -1,15 +1,14 @@
 package dev.ordeal.certify;
 
+import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.LocatedYaml;
+import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The values that the terms of a promise allow, in the unit of its figure; infinite if open. */
 record FigureBounds(double least, double most) {
-  /** Text such as a query, which may have the words of a bound. A quoted bound has no colon. */
-  private static final Pattern QUOTED = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"");
-
   static FigureBounds of(String terms, String unit) {
     return new FigureBounds(
         number("at-least|exactly", terms, unit).orElse(Double.NEGATIVE_INFINITY),
@@ -22,19 +21,18 @@ record FigureBounds(double least, double most) {
   }
 
   private static Optional<Double> number(String keys, String terms, String unit) {
-    Matcher bound =
-        Pattern.compile("(?:" + keys + "): ([^,}]+)")
-            .matcher(
-                QUOTED
-                    .matcher(terms)
-                    .replaceAll(text ->
-                        text.group().contains(":")
-                            ? ""
-                            : Matcher.quoteReplacement(text.group().replace("\"", ""))));
-    if (!bound.find()) {
-      return Optional.empty();
-    }
-    String text = bound.group(1).strip();
+    return LocatedYaml.read("terms", terms, new Problems()).stream()
+        .flatMap(root ->
+            root instanceof LocatedNode.Mapping all ? all.entries().stream() : Stream.empty())
+        .filter(term -> term.key().text().matches(keys))
+        .findFirst()
+        .flatMap(term ->
+            term.value() instanceof LocatedNode.Scalar bound
+                ? number(bound.text().strip(), unit)
+                : Optional.empty());
+  }
+
+  private static Optional<Double> number(String text, String unit) {
     return switch (unit) {
       case "s" -> Quantity.duration(text).map(time -> time.toNanos() / 1e9);
       case "ms" -> Quantity.duration(text).map(time -> time.toNanos() / 1e6);

@@ -2,7 +2,6 @@ package dev.ordeal.explore;
 
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.environment.plan.Capabilities;
-import dev.ordeal.environment.plan.EnvironmentLibrary;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
 import dev.ordeal.language.Applicability;
@@ -42,8 +41,20 @@ public final class Exploration {
   /** The version that new explorations use. */
   public static final int LATEST_GENERATOR = 4;
 
-  private static final int ENVIRONMENTS_OF_FIRST_GENERATOR = 7;
-  private static final int ENVIRONMENTS_OF_LATER_GENERATORS = 8;
+  /** A seed selects by position, so a version of the generator keeps its list. */
+  private static final List<String> FIRST_ENVIRONMENTS =
+      List.of(
+          "three-nodes",
+          "three-nodes-synchronous",
+          "three-nodes-quorum",
+          "three-nodes-least-times",
+          "three-nodes-failsafe",
+          "three-nodes-check-timeline",
+          "five-stores");
+
+  private static final List<String> LATER_ENVIRONMENTS =
+      Stream.concat(FIRST_ENVIRONMENTS.stream(), Stream.of("three-nodes-fast-failover")).toList();
+
   private static final int REPEAT_EVERY = 100;
 
   /** The promise that is reported as broken if the second run gave other evidence. */
@@ -180,12 +191,7 @@ public final class Exploration {
 
   /** The environments that a version of the generator uses unless it is given others. */
   public static List<String> defaultEnvironments(int generator) {
-    return EnvironmentLibrary.shippedNames()
-        .subList(
-            0,
-            generator == FIRST_GENERATOR
-                ? ENVIRONMENTS_OF_FIRST_GENERATOR
-                : ENVIRONMENTS_OF_LATER_GENERATORS);
+    return generator == FIRST_GENERATOR ? FIRST_ENVIRONMENTS : LATER_ENVIRONMENTS;
   }
 
   /** The name of a file or folder, with the store appended unless it is the default one. */

@@ -151,6 +151,11 @@ final class ClusterWatch implements AutoCloseable {
         name,
         exists && PodCluster.isReady(pod) ? List.of(name) : List.of(),
         "pod " + (exists ? describe(pod) : "deleted"));
+    report(
+        Aspect.DELETION,
+        name,
+        pod.isMarkedForDeletion() ? List.of(name) : List.of(),
+        pod.isMarkedForDeletion() ? "requested" : "not requested");
     // The address of a pod can arrive after the endpoint that has it.
     if (served().contains(name)) {
       reportEndpoints();

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * ships on its class path. Others are given by the path of their file.
  */
 public final class EnvironmentLibrary {
-  /** Add new ones at the end: the generator of schedules takes the first ones by their number. */
+
   private static final List<String> SHIPPED =
       List.of(
           "three-nodes",
