@@ -17,6 +17,11 @@ import java.util.Optional;
 public final class Timeouts {
   private static final long BOOT_NS = 5_000_000_000L;
 
+  /**
+   * A kubelet's report that takes longer may have been held up, while another server ran unseen.
+   */
+  private static final long REMOVAL_NS = 15_000_000_000L;
+
   /** Allows for one unanswered sample. */
   private static final long AGENT_GAP_NS = 2_000_000_000L;
 
@@ -80,6 +85,7 @@ public final class Timeouts {
           end > first
               && is(probes, first - 1, CommitResult.REFUSED)
               && is(probes, end, CommitResult.REFUSED)
+              && probes.get(end).atNs() - probes.get(first - 1).sentNs() <= REMOVAL_NS
               && isBeingDeleted(run, node, probes.get(first - 1).sentNs());
       if (end > first && !isStandby && !isShutdown && !isRemoved) {
         var silence = new Span(node, probes.get(first).sentNs(), probes.get(end - 1).atNs());

@@ -351,6 +351,32 @@ class LeadersAtOnceTest {
     }
   }
 
+  @Test
+  void a_deletion_excuses_no_long_silence_and_none_behind_a_cut() {
+    Runs.cannotSay(
+        ONE,
+        new EvidenceBuilder()
+            .sensor(0, Sensor.LEADER_KEY, "store", 0)
+            .leader(1, "node2")
+            .commits("node1", 0, 2_000, CommitResult.REFUSED, 1)
+            .commits("node1", 2_000, 18_000, CommitResult.SILENT, 1)
+            .commits("node1", 18_000, 20_000, CommitResult.REFUSED, 1)
+            .commits("node2", 0, 20_000, CommitResult.COMMITTED, 2)
+            .commits("node3", 0, 20_000, CommitResult.READ_ONLY, 2)
+            .add(deletion(500, "node1"))
+            .ended(20_000),
+        "did not answer");
+    var cut =
+        silentBetween(CommitResult.REFUSED, CommitResult.REFUSED)
+            .add(deletion(500, "node1"))
+            .fault(1_900, 6_000, 1, "cut", "node1");
+    cut.run(each ->
+        StoredJson.LINES.treeToValue(
+            StoredJson.LINES.<ObjectNode>valueToTree(each).put("world", "existing"),
+            RunDescription.class));
+    assertThat(Judge.judge(ONE, cut.build()).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+  }
+
   private static Event deletion(long atMs, String... pods) {
     return new Event.KubernetesChange(
         atMs * 1_000_000, Event.KubernetesChange.Aspect.DELETION, "node1", List.of(pods), "");

@@ -9,6 +9,7 @@ import dev.ordeal.analysis.Run;
 import dev.ordeal.assess.Assessment;
 import dev.ordeal.assess.failures.FailureResult;
 import dev.ordeal.assess.failures.Harm;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.simulation.Rotation;
@@ -128,6 +129,14 @@ abstract class OnKubernetes {
     assertThat(Outage.longest(Run.of(powerLoss)).orElseThrow().phases())
         .extracting(Outage.Part::name)
         .contains("detection", "promotion", "routing");
+    Evidence restarts = new RunFolder(record.resolveSibling(results.getLast().run())).read();
+    assertThat(
+            restarts
+                .of(Event.KubernetesChange.class)
+                .filter(change -> change.aspect() == Event.KubernetesChange.Aspect.DELETION)
+                .flatMap(change -> change.nodes().stream())
+                .distinct())
+        .hasSize(3);
     assertThat(kubernetes.ordeal("driller", 0, "verify", record.toString(), "--key=signer.pub"))
         .contains("genuine");
     assertThat(kubernetes.inventory(namespace)).isEqualTo(before);
