@@ -54,12 +54,8 @@ public final class Timeouts {
 
   /**
    * The times longer than {@code maxNs} in which it is unknown whether {@code node} committed
-   * writes: every test write timed out, and so did the server sensor. A server that was read-only
-   * before and afterwards was a standby in between; one that answers queries but not commits waits
-   * for a synchronous standby. One that rejected writes before and had exited afterwards, while its
-   * agent was stopping it, was in the last stage of a shutdown, in which PostgreSQL leaves new
-   * connections unanswered. One that had exited before and afterwards, in a pod that was being
-   * deleted, had only lost its address before the kubelet reported its end.
+   * writes: every test write timed out, and so did the server sensor. A server that answers queries
+   * but not commits waits for a synchronous standby.
    */
   public static List<Span> hidingCommits(Run run, String node, long maxNs) {
     List<Event.CommitProbe> probes =
@@ -71,23 +67,7 @@ public final class Timeouts {
       while (is(probes, end, CommitResult.SILENT)) {
         end++;
       }
-      boolean isStandby =
-          is(probes, first - 1, CommitResult.READ_ONLY) && is(probes, end, CommitResult.READ_ONLY);
-      boolean isShutdown =
-          end > first
-              && is(probes, first - 1, CommitResult.FAILED)
-              && is(probes, end, CommitResult.REFUSED)
-              && isStopping(
-                  run,
-                  new Span(node, probes.get(first - 1).sentNs(), probes.get(end).atNs()),
-                  maxNs);
-      boolean isRemoved =
-          end > first
-              && is(probes, first - 1, CommitResult.REFUSED)
-              && is(probes, end, CommitResult.REFUSED)
-              && probes.get(end).atNs() - probes.get(first - 1).sentNs() <= REMOVAL_NS
-              && isBeingDeleted(run, node, probes.get(first - 1).sentNs());
-      if (end > first && !isStandby && !isShutdown && !isRemoved) {
+      if (end > first && !isExplained(run, probes, first, end, maxNs)) {
         var silence = new Span(node, probes.get(first).sentNs(), probes.get(end - 1).atNs());
         betweenFaults(run, silence).stream()
             .filter(part -> isSilent(run, part, maxNs))
@@ -96,6 +76,43 @@ public final class Timeouts {
       first = end + 1;
     }
     return found;
+  }
+
+  /**
+   * Whether the answers before and after the silent probes from {@code first} to {@code end}
+   * exclude a commit.
+   */
+  private static boolean isExplained(
+      Run run, List<Event.CommitProbe> probes, int first, int end, long maxNs) {
+    if (first == 0 || end == probes.size()) {
+      return false;
+    }
+    Event.CommitProbe before = probes.get(first - 1);
+    var span = new Span(before.node(), before.sentNs(), probes.get(end).atNs());
+    // Behind a cut, a server can start and stop unseen.
+    boolean isReachable =
+        run.faults().stream()
+            .noneMatch(fault -> fault.fault().equals("cut") && fault.concerns(span.node()));
+    if (is(probes, end, CommitResult.READ_ONLY)) {
+      int lastOther = first - 1;
+      while (is(probes, lastOther, CommitResult.FAILED)) {
+        lastOther--;
+      }
+      // It was a standby throughout, or was starting as one.
+      return before.result() == CommitResult.READ_ONLY
+          || (is(probes, lastOther, CommitResult.REFUSED)
+              && isReachable
+              && span.lengthNs() <= BOOT_NS);
+    }
+    // In the last stage of a shutdown, PostgreSQL leaves new connections unanswered.
+    boolean isShutdown = before.result() == CommitResult.FAILED && isStopping(run, span, maxNs);
+    // A pod loses its address before its kubelet reports its end.
+    boolean isRemoval =
+        before.result() == CommitResult.REFUSED
+            && isReachable
+            && span.lengthNs() <= REMOVAL_NS
+            && isBeingDeleted(run, span.node(), span.fromNs());
+    return is(probes, end, CommitResult.REFUSED) && (isShutdown || isRemoval);
   }
 
   /**
@@ -115,19 +132,16 @@ public final class Timeouts {
     return span.toNs() <= knownUntilNs;
   }
 
-  /** Behind a cut, the kubelet may not know of the deletion, and may start the server again. */
   private static boolean isBeingDeleted(Run run, String node, long atNs) {
-    return run.faults().stream()
-            .noneMatch(fault -> fault.fault().equals("cut") && fault.concerns(node))
-        && run.evidence()
-            .of(Event.KubernetesChange.class)
-            .filter(change ->
-                change.aspect() == Event.KubernetesChange.Aspect.DELETION
-                    && change.object().equals(node)
-                    && change.atNs() <= atNs)
-            .reduce((_, last) -> last)
-            .filter(change -> change.nodes().contains(node))
-            .isPresent();
+    return run.evidence()
+        .of(Event.KubernetesChange.class)
+        .filter(change ->
+            change.aspect() == Event.KubernetesChange.Aspect.DELETION
+                && change.object().equals(node)
+                && change.atNs() <= atNs)
+        .reduce((_, last) -> last)
+        .filter(change -> change.nodes().contains(node))
+        .isPresent();
   }
 
   private static boolean is(List<Event.CommitProbe> probes, int index, CommitResult result) {

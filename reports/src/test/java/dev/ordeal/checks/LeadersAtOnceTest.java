@@ -345,8 +345,7 @@ class LeadersAtOnceTest {
                 .add(deletion(200, "node1"))
                 .add(deletion(500)),
             silentBetween(CommitResult.READ_ONLY, CommitResult.REFUSED).add(deletion(500, "node1")),
-            silentBetween(CommitResult.REFUSED, CommitResult.READ_ONLY)
-                .add(deletion(500, "node1")))) {
+            silentBetween(CommitResult.REFUSED, CommitResult.FAILED).add(deletion(500, "node1")))) {
       Runs.cannotSay(ONE, run, "did not answer");
     }
   }
@@ -375,6 +374,26 @@ class LeadersAtOnceTest {
             StoredJson.LINES.<ObjectNode>valueToTree(each).put("world", "existing"),
             RunDescription.class));
     assertThat(Judge.judge(ONE, cut.build()).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+  }
+
+  @Test
+  void a_server_that_was_down_and_is_a_standby_a_moment_later_was_starting() {
+    Runs.passes(ONE, starting(CommitResult.REFUSED, 4_000));
+    Runs.cannotSay(ONE, starting(CommitResult.REFUSED, 7_500), "did not answer");
+    Runs.cannotSay(ONE, starting(CommitResult.FAILED, 4_000), "did not answer");
+  }
+
+  private static EvidenceBuilder starting(CommitResult first, long readOnlyFromMs) {
+    return new EvidenceBuilder()
+        .sensor(0, Sensor.LEADER_KEY, "store", 0)
+        .leader(1, "node2")
+        .commits("node1", 0, 1_500, first, 1)
+        .commits("node1", 1_500, 2_000, CommitResult.FAILED, 1)
+        .commits("node1", 2_000, readOnlyFromMs, CommitResult.SILENT, 1)
+        .commits("node1", readOnlyFromMs, 8_000, CommitResult.READ_ONLY, 2)
+        .commits("node2", 0, 8_000, CommitResult.COMMITTED, 2)
+        .commits("node3", 0, 8_000, CommitResult.READ_ONLY, 2)
+        .ended(8_000);
   }
 
   private static Event deletion(long atMs, String... pods) {
