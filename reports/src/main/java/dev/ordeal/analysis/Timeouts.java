@@ -102,7 +102,7 @@ public final class Timeouts {
       return before.result() == CommitResult.READ_ONLY
           || (is(probes, lastOther, CommitResult.REFUSED)
               && isReachable
-              && span.lengthNs() <= BOOT_NS);
+              && span.toNs() - probes.get(lastOther).sentNs() <= BOOT_NS);
     }
     // In the last stage of a shutdown, PostgreSQL leaves new connections unanswered.
     boolean isShutdown = before.result() == CommitResult.FAILED && isStopping(run, span, maxNs);

@@ -369,17 +369,20 @@ class LeadersAtOnceTest {
         silentBetween(CommitResult.REFUSED, CommitResult.REFUSED)
             .add(deletion(500, "node1"))
             .fault(1_900, 6_000, 1, "cut", "node1");
-    cut.run(each ->
-        StoredJson.LINES.treeToValue(
-            StoredJson.LINES.<ObjectNode>valueToTree(each).put("world", "existing"),
-            RunDescription.class));
+    cut.run(LeadersAtOnceTest::asDrill);
     assertThat(Judge.judge(ONE, cut.build()).outcome()).isEqualTo(Outcome.INCONCLUSIVE);
   }
 
   @Test
   void a_server_that_was_down_and_is_a_standby_a_moment_later_was_starting() {
     Runs.passes(ONE, starting(CommitResult.REFUSED, 4_000));
-    Runs.cannotSay(ONE, starting(CommitResult.REFUSED, 7_500), "did not answer");
+    Runs.cannotSay(ONE, starting(CommitResult.REFUSED, 6_700), "did not answer");
+    Runs.cannotSay(
+        ONE,
+        starting(CommitResult.REFUSED, 4_000)
+            .fault(10, 20, 1, "cut", "node1")
+            .run(LeadersAtOnceTest::asDrill),
+        "did not answer");
     Runs.cannotSay(ONE, starting(CommitResult.FAILED, 4_000), "did not answer");
   }
 
@@ -396,6 +399,12 @@ class LeadersAtOnceTest {
         .ended(8_000);
   }
 
+  private static RunDescription asDrill(RunDescription run) {
+    return StoredJson.LINES.treeToValue(
+        StoredJson.LINES.<ObjectNode>valueToTree(run).put("world", "existing"),
+        RunDescription.class);
+  }
+
   private static Event deletion(long atMs, String... pods) {
     return new Event.KubernetesChange(
         atMs * 1_000_000, Event.KubernetesChange.Aspect.DELETION, "node1", List.of(pods), "");
@@ -408,10 +417,7 @@ class LeadersAtOnceTest {
           silentBetween(CommitResult.REFUSED, CommitResult.REFUSED)
               .fault(1_900, 6_000, 1, fault, "node1");
       Runs.passes(ONE, run);
-      run.run(each ->
-          StoredJson.LINES.treeToValue(
-              StoredJson.LINES.<ObjectNode>valueToTree(each).put("world", "existing"),
-              RunDescription.class));
+      run.run(LeadersAtOnceTest::asDrill);
       assertThat(Judge.judge(ONE, run.build()).outcome())
           .isEqualTo(fault.equals("cut") ? Outcome.INCONCLUSIVE : Outcome.PASS);
     }
