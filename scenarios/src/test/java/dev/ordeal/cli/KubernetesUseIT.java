@@ -101,13 +101,12 @@ class KubernetesUseIT extends OnKubernetes {
                   step
                       + ", { after: 2s, expect: { writes: flowing }, within: 2m }, "
                       + (step.startsWith("switchover") ? "" : "heal: everything, ")
-                      + "{ expect: { streaming: 2 }, within: 2m }, wait: 6s"))) {
+                      + "{ expect: { streaming: 2 }, within: 2m }, wait: 15s"))) {
         loop.start();
         await()
             .atMost(RECOVERY)
             .pollInterval(Duration.ofMillis(500))
             .until(() -> !ordeal.isAlive() || latestEvents().contains("\"verb\":\"wait\""));
-        outage = loop.stop();
         rows =
             kubernetes
                 .shell(
@@ -117,6 +116,8 @@ class KubernetesUseIT extends OnKubernetes {
                         + "END")
                 .lines()
                 .toList();
+        assertThat(rows).as("the rows are read before Ordeal drops its tables").isNotEmpty();
+        outage = loop.stop();
         assertThat(ordeal.await(RECOVERY)).as(ordeal.printed()).isZero();
       }
 
