@@ -20,7 +20,6 @@ import java.util.stream.Stream;
  * ships on its class path. Others are given by the path of their file.
  */
 public final class EnvironmentLibrary {
-
   private static final List<String> SHIPPED =
       List.of(
           "three-nodes",
