@@ -140,13 +140,29 @@ final class HealthChecks {
         && !hasDiverged();
   }
 
-  /** Such a replica has rows that the cluster has lost, and receives no new ones. */
+  /**
+   * Such a replica has rows that the cluster has lost, and receives no new ones. That remains true
+   * while the store is unreachable, so the age of the view does not matter.
+   */
   private boolean hasDiverged() {
     Server.Wal wal = snapshot.server().wal();
     return !isStandbyCluster()
-        && !snapshot.server().replication().streaming()
-        && node.view()
+        && snapshot
+            .store()
             .filter(view -> view.showsDivergence(wal.timeline(), wal.replayed()))
+            .filter(view -> !streamsTimelineOfLeader(view))
+            .isPresent();
+  }
+
+  /**
+   * This disproves a history that says that the timeline has ended. Streaming alone does not: a
+   * diverged replica streams its own timeline up to the fork on every attempt to reconnect.
+   */
+  private boolean streamsTimelineOfLeader(StoreView view) {
+    return snapshot.server().replication().streaming()
+        && view.leaderMember()
+            .map(leader -> leader.replication().timeline())
+            .filter(snapshot.server().wal().timeline()::equals)
             .isPresent();
   }
 

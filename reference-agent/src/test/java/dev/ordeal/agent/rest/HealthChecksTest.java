@@ -3,12 +3,14 @@ package dev.ordeal.agent.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.ServerStatus;
+import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
+import dev.ordeal.names.Lsn;
 import dev.ordeal.names.Role;
 import java.time.Duration;
 import java.util.List;
@@ -60,6 +62,34 @@ class HealthChecksTest {
     assertThat(code(cutOff, "/replica")).isEqualTo(200);
     assertThat(good(cutOff.with(node -> node.timeline = 2), Optional.empty()))
         .containsExactly("/health", "/liveness");
+  }
+
+  @Test
+  void a_diverged_replica_gets_no_reads_while_it_streams_its_old_timeline_again() {
+    assertThat(good(Nodes.replica().with(node -> node.timeline = 2), Optional.empty()))
+        .containsExactly("/health", "/liveness");
+  }
+
+  @Test
+  void a_diverged_replica_gets_no_reads_after_it_has_lost_the_store() {
+    Nodes.Node cutOff =
+        Nodes.replica()
+            .with(node -> {
+              node.streaming = false;
+              node.storeReachable = false;
+              node.storeReadAt = Nodes.NOW.minus(Duration.ofMinutes(5));
+            });
+    assertThat(code(cutOff, "/replica")).isEqualTo(200);
+    assertThat(code(cutOff.with(node -> node.timeline = 2), "/replica")).isEqualTo(503);
+  }
+
+  @Test
+  void a_replica_that_streams_the_timeline_of_the_leader_gets_reads_despite_a_wrong_history() {
+    var ended = new HistoryLine(3, new Lsn(60_000_000), "", Optional.empty(), Optional.empty());
+    Nodes.Node replica =
+        Nodes.replica().with(node -> node.store = Optional.of(Nodes.cluster(List.of(ended))));
+    assertThat(code(replica, "/replica")).isEqualTo(200);
+    assertThat(code(replica.with(node -> node.streaming = false), "/replica")).isEqualTo(503);
   }
 
   @Test

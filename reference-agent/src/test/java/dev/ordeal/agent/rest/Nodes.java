@@ -115,6 +115,23 @@ final class Nodes {
   }
 
   static StoreView cluster() {
+    return cluster(
+        List.of(
+            new HistoryLine(
+                1,
+                new Lsn(25_000_000),
+                "no recovery target specified",
+                Optional.of("2026-11-24T16:31:12.763918+00:00"),
+                Optional.of("node2")),
+            new HistoryLine(
+                2,
+                new Lsn(50_000_000),
+                "no recovery target specified",
+                Optional.empty(),
+                Optional.empty())));
+  }
+
+  static StoreView cluster(List<HistoryLine> history) {
     Map<String, Object> configuration = new LinkedHashMap<>();
     configuration.put("ttl", 30);
     configuration.put("loop_wait", 10);
@@ -128,22 +145,7 @@ final class Nodes {
         new StoreView.Configuration(Optional.of(configuration), 9),
         Optional.of("7440000000000000001"),
         Optional.empty(),
-        new StoreView.Timelines(
-            Optional.of(
-                List.of(
-                    new HistoryLine(
-                        1,
-                        new Lsn(25_000_000),
-                        "no recovery target specified",
-                        Optional.of("2026-11-24T16:31:12.763918+00:00"),
-                        Optional.of("node2")),
-                    new HistoryLine(
-                        2,
-                        new Lsn(50_000_000),
-                        "no recovery target specified",
-                        Optional.empty(),
-                        Optional.empty()))),
-            TimelineClaim.NONE),
+        new StoreView.Timelines(Optional.of(history), TimelineClaim.NONE),
         0,
         ClusterStatus.at(LEADER_AT),
         SyncState.ABSENT,
