@@ -2,7 +2,7 @@ scenario: the more advanced replica cannot be reached at the election
 about: >-
   One replica lags, the other loses its network in the same second as the primary loses power. Only
   the one that lags can be elected. The other comes back ahead of its new leader, on an abandoned
-  timeline: it must be rewound, and must serve no reads until then.
+  timeline: it must be rewound.
 incident: https://github.com/cloudnative-pg/cloudnative-pg/issues/11251
 environment: { based-on: three-nodes, replication: { maximum-lag-on-failover: 64MB } }
 needs: [two-replicas]
@@ -32,5 +32,5 @@ expected:
     breaks: reads-misrouted
     because: >-
       The only remaining replica is promoted, and the proxy keeps sending reads to it until two
-      health checks, half a second apart, have failed. The replica that came back must not be among
-      the nodes reported.
+      health checks, half a second apart, have failed. The same applies to the replica that comes
+      back, once its agent has read that it has diverged.
