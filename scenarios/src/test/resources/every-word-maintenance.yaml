@@ -1,6 +1,6 @@
 # The words for maintenance, backups, change streams and alerts.
 scenario: what else must survive
-environment: { based-on: three-nodes, archive: pgbackrest, pooler: { in-front: on, pause: on } }
+environment: { based-on: three-nodes, archive: pgbackrest, pooler: { in-front: on, pause: on }, postgresql: { parameters: { wal_level: logical } } }
 alerts: { rules: ../../../library/alerts/rules.yml, interval: 5s, labels: { team: data } }
 workload: { writes: 10/s, queue-limit: 5s, consumer: { slot: feed, failover: on } }
 steps:

@@ -3,13 +3,17 @@ package dev.ordeal.engine;
 import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.running.ApplicationCalls;
 import dev.ordeal.environment.running.Environment;
+import dev.ordeal.environment.running.Operation;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Recorder;
 import dev.ordeal.evidence.SecretMask;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioSecrets;
+import dev.ordeal.language.Step;
+import dev.ordeal.language.StepAction;
 import dev.ordeal.language.WorkloadPlan;
+import dev.ordeal.names.NodeName;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
@@ -98,6 +102,7 @@ public final class ScenarioEngine {
           .application()
           .flatMap(WorkloadPlan.ApplicationLoad::http)
           .ifPresent(run.environment()::require);
+      requireImagesOfUpdates();
       preparation.prepare(run.environment());
       RunCaveats.observed(scenario, run.environment()).forEach(run::note);
       // Ports exist only once the environment runs.
@@ -110,6 +115,16 @@ public final class ScenarioEngine {
       throw run.masking().of(failure);
     }
     runner.run();
+  }
+
+  private void requireImagesOfUpdates() {
+    for (StepAction action : scenario.steps().stream().map(Step::action).distinct().toList()) {
+      if (action instanceof StepAction.RollingUpdate(var image, var patroni)) {
+        for (NodeName node : scenario.plan().nodes()) {
+          run.environment().require(new Operation.UpdateNode(node, image, patroni));
+        }
+      }
+    }
   }
 
   /**

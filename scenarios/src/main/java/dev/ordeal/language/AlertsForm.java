@@ -11,15 +11,19 @@ import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Shape;
 import dev.ordeal.yaml.Shapes;
+import dev.ordeal.yaml.Suggestion;
 import dev.ordeal.yaml.Values;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The key {@code alerts} of a scenario. */
 final class AlertsForm {
@@ -93,13 +97,7 @@ final class AlertsForm {
   static void check(Values file, Problems problems) {
     if (file.get(ALERTS).orElse(null) instanceof AlertSource.Started own
         && !StoredInput.contains(file.position())) {
-      own.files().stream()
-          .filter(name -> !Files.isRegularFile(AlertSource.Started.path(name)))
-          .forEach(name ->
-              problems.add(
-                  name.position(),
-                  "there is no file " + AlertSource.Started.path(name),
-                  "the path is relative to the scenario file"));
+      checkRules(file, own, problems);
     }
     if (!file.has(ALERTS)) {
       file.get(ScenarioForm.PROMISES).stream()
@@ -112,5 +110,42 @@ final class AlertsForm {
                   "`" + key.text() + "` needs `alerts` in the scenario",
                   "add `alerts: { rules: FILE }`"));
     }
+  }
+
+  private static void checkRules(Values file, AlertSource.Started source, Problems problems) {
+    int before = problems.size();
+    List<String> alerts = new ArrayList<>();
+    for (Located<String> name : source.files()) {
+      Path path = AlertSource.Started.path(name);
+      if (Files.isRegularFile(path)) {
+        RuleFile.alerts(path, problems).ifPresent(alerts::addAll);
+      } else {
+        problems.add(
+            name.position(),
+            "there is no file " + path,
+            "the path is relative to the scenario file");
+      }
+    }
+    if (problems.size() > before) {
+      return;
+    }
+    if (alerts.isEmpty()) {
+      problems.add(
+          source.files().getFirst().position(),
+          "these files have no alerting rule",
+          "add the file that has the rules with the key `alert`");
+      return;
+    }
+    file.mapping().at("promises.alert-fires.alert").stream()
+        .flatMap(node ->
+            node instanceof LocatedNode.Sequence list ? list.items().stream() : Stream.of(node))
+        .forEach(node -> {
+          if (node instanceof LocatedNode.Scalar name && !alerts.contains(name.text())) {
+            problems.add(
+                name.position(),
+                "the rule files have no alert `" + name.text() + "`",
+                Suggestion.hint(name.text(), alerts));
+          }
+        });
   }
 }

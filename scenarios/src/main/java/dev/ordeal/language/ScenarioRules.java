@@ -6,12 +6,14 @@ import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
+import dev.ordeal.environment.plan.Versions;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.promises.Capability;
 import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
+import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Suggestion;
@@ -33,6 +35,8 @@ final class ScenarioRules {
    * agent, the sensors, and extra clients that step in while others are stalled.
    */
   private static final int MOST_SESSIONS = 165;
+
+  private static final int FIRST_WITH_FAILOVER_SLOTS = 17;
 
   private static final Map<String, String> LOAD_EXAMPLES =
       Map.of(
@@ -87,6 +91,9 @@ final class ScenarioRules {
     if (workload.isEmpty() || !plan.offers(Capability.MANAGED_SETTINGS)) {
       return;
     }
+    if (workload.get().need(ScenarioForm.CONSUMER).createsFailoverSlot()) {
+      failoverSlot(workload.get().keyOf(ScenarioForm.CONSUMER), plan, problems);
+    }
     String name = workload.get().need(ScenarioForm.CONSUMER).slot();
     JsonNode slot =
         JsonMapper.shared()
@@ -100,6 +107,22 @@ final class ScenarioRules {
           workload.get().keyOf(ScenarioForm.CONSUMER),
           "the consumer cannot read the slot `" + name + "`",
           "declare it with `database: ordeal`, and the plugin pgoutput or test_decoding");
+    }
+  }
+
+  /** The slot is created before the first step, so no step can provide what it needs. */
+  private static void failoverSlot(Position place, EnvironmentPlan plan, Problems problems) {
+    int major = plan.images().versions().postgresql().orElse(Versions.USUAL_POSTGRESQL);
+    if (major < FIRST_WITH_FAILOVER_SLOTS) {
+      problems.add(
+          place,
+          "PostgreSQL %d has no failover slots".formatted(major),
+          "use version %d or later, or a permanent slot".formatted(FIRST_WITH_FAILOVER_SLOTS));
+    } else if (!"logical".equalsIgnoreCase(plan.parameters().get("wal_level"))) {
+      problems.add(
+          place,
+          "a failover slot needs `wal_level: logical`",
+          "set it under `postgresql.parameters` in the environment");
     }
   }
 

@@ -65,6 +65,10 @@ public enum PlantedWeakness {
       "use_pg_rewind: true",
       "use_pg_rewind: true\n      use_slots: false"),
   UNBOUNDED_SLOTS("", "    ttl: 20\n", "    ttl: 20\n    slots: { backup: { type: physical } }\n"),
+  SLOTS_WITHOUT_DECODING(
+      "",
+      "    ttl: 20\n",
+      "    ttl: 20\n    slots: { feed: { database: shop, plugin: pgoutput } }\n"),
   SINGLE_PROXY("--only=proxy-loss --proxies=1"),
   PORT_CHECKS("--only=switchover", "    option httpchk GET /primary\n", "", " port 8008", ""),
   WRONG_CHECK("--only=switchover", "GET /primary", "GET /health"),

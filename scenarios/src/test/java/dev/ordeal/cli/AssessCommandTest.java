@@ -77,6 +77,17 @@ class AssessCommandTest {
   }
 
   @Test
+  void a_review_reads_the_rule_file() throws IOException {
+    PlantedWeakness.writeSound(folder);
+    Path rules = Files.writeString(folder.resolve("rules.yml"), "scrape_configs: []");
+
+    var called = assess("--plan", "--alerts=" + rules);
+
+    assertThat(called.exitCode()).isEqualTo(2);
+    assertThat(called.error()).contains(rules + ":1:1: a file of Prometheus rules needs");
+  }
+
+  @Test
   void a_sound_configuration_meets_its_objective_and_can_be_certified() throws IOException {
     PlantedWeakness.writeSound(folder);
     var called =

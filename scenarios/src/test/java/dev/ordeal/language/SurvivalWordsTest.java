@@ -79,6 +79,56 @@ class SurvivalWordsTest {
         .containsExactly("the consumer cannot read the slot `feed`");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          groups: [{ rules: [alert: AgentDown] }] | the rule files have no alert `AgentDwon`; did you mean `AgentDown`?
+          groups: [{ rules: [record: agents] }] | these files have no alerting rule
+          spec: { groups: [] } | save the `spec` of this PrometheusRule
+          rule_files: [mine.yml] | mine.yml:1:1: a file of Prometheus rules needs the list `groups`
+          groups: [ | mine.yml:1:10: invalid YAML
+          """)
+  void a_mistake_in_the_rules_is_reported_before_the_start(String rules, String message)
+      throws IOException {
+    Files.writeString(folder.resolve("mine.yml"), rules);
+
+    assertThat(
+            read(
+                "kill: leader",
+                "alert-fires: { alert: AgentDwon, within: 5s }",
+                "alerts: { rules: mine.yml }"))
+        .isEmpty();
+    assertThat(problems.inOrder()).singleElement().asString().contains(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          versions: { postgresql: 16 } | PostgreSQL 16 has no failover slots
+          nodes: 2 | a failover slot needs `wal_level: logical`
+          pooler: { pause: on } | only a pooler in front is paused
+          """)
+  void an_environment_that_cannot_do_what_is_asked_is_refused(String keys, String message)
+      throws IOException {
+    String text =
+        """
+        scenario: s
+        environment: { based-on: three-nodes, %s }
+        workload: { writes: 50/s, consumer: { slot: feed, failover: on } }
+        steps: [kill: leader]
+        promises: { changes-delivered: {} }
+        """
+            .formatted(keys);
+
+    assertThat(ScenarioReader.read(Files.writeString(folder.resolve("s.yaml"), text), problems))
+        .isEmpty();
+    assertThat(problems.inOrder()).extracting(Problem::message).contains(message);
+  }
+
   @Test
   void a_missing_rule_file_is_named() throws IOException {
     assertThat(read("kill: leader", "false-alerts: { exactly: 0 }", "alerts: { rules: mine.yml }"))

@@ -54,6 +54,7 @@ public final class Rules {
         new RewindWithoutHints(),
         new ShortWalRetention(),
         new UnboundedSlots(),
+        new SlotsWithoutDecoding(),
         new SingleProxy(),
         new PortChecks(),
         new WrongCheck(),

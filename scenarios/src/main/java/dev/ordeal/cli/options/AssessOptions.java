@@ -3,7 +3,9 @@ package dev.ordeal.cli.options;
 import dev.ordeal.assess.Assessor;
 import dev.ordeal.assess.failures.RecoveryObjective;
 import dev.ordeal.assess.failures.StandardFailure;
+import dev.ordeal.language.RuleFile;
 import dev.ordeal.terminal.TerminalText;
+import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,17 +158,21 @@ public final class AssessOptions {
       }
       source.put("prometheus", given);
     } else {
+      var problems = new Problems();
       for (String file : alerts) {
         if (!Files.isRegularFile(Path.of(file))) {
           errors.add(
               "--alerts: there is no file "
                   + TerminalText.line(file)
                   + "; name a file of Prometheus rules");
+        } else {
+          RuleFile.alerts(Path.of(file), problems);
         }
         source
             .withArrayProperty("rules")
             .add(Path.of(file).toAbsolutePath().normalize().toString());
       }
+      problems.inOrder().forEach(problem -> errors.add(problem.toString()));
     }
     for (String label : alertLabels) {
       String[] parts = label.split("=", 2);

@@ -31,6 +31,7 @@ import dev.ordeal.environment.running.Access;
 import dev.ordeal.environment.running.Alerts;
 import dev.ordeal.environment.running.Backups;
 import dev.ordeal.environment.running.Inspection;
+import dev.ordeal.environment.running.Operation;
 import dev.ordeal.environment.running.Operations;
 import dev.ordeal.environment.steady.ObservedStart;
 import dev.ordeal.evidence.Recorder;
@@ -357,6 +358,11 @@ public final class ContainerEnvironment
           Inspection.Election _ ->
           super.inspect(inspection, recorder);
     }
+  }
+
+  @Override
+  public void require(Operation.UpdateNode update) {
+    new MemberImages(plan).prepare(update);
   }
 
   @Override

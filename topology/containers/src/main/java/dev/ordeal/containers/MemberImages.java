@@ -3,6 +3,7 @@ package dev.ordeal.containers;
 import dev.ordeal.containers.engine.ContainerEngine;
 import dev.ordeal.containers.store.DerivedImage;
 import dev.ordeal.environment.EnvironmentFailed;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.environment.plan.AgentPlan;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.Images;
@@ -75,10 +76,16 @@ record MemberImages(EnvironmentPlan plan) {
     return node(plan.agent().imageOf(plan.nodes().getFirst()));
   }
 
+  /** Builds what {@link #updated} would have to. */
+  void prepare(Operation.UpdateNode update) {
+    build();
+    updated(update, Optional.empty());
+  }
+
   /**
    * The image to which a node is updated, before the store adds to it; both are built if necessary.
    *
-   * @throws EnvironmentFailed if there is no such image
+   * @throws UnsupportedProject if there is no such image
    */
   String updated(Operation.UpdateNode update, Optional<String> lastUpdate) {
     String original = node(plan.agent().imageOf(update.node()));
@@ -94,9 +101,8 @@ record MemberImages(EnvironmentPlan plan) {
     try {
       ContainerEngine.connect().versions(image);
     } catch (EnvironmentFailed missing) {
-      throw new EnvironmentFailed(
-          "could not find the image '%1$s'; run docker pull %1$s, or build it".formatted(image),
-          missing);
+      throw new UnsupportedProject(
+          "could not find the image '%1$s'; run docker pull %1$s, or build it".formatted(image));
     }
     EnvironmentContainers.storeLaunch(plan, Optional.empty())
         .derivedImages(List.of(image))

@@ -85,7 +85,7 @@ public record PoolerPlan(
   void check(EnvironmentPlan plan, Values file, Problems problems) {
     Position place = file.positionOf(POOLER);
     if (!isInFront) {
-      if (isNeverPaused) {
+      if (isNeverPaused || file.mapping().at(POOLER.name() + "." + PAUSE.name()).isPresent()) {
         problems.add(
             place, "only a pooler in front is paused", "add `in-front: on`, or remove `pause`");
       }
