@@ -13,15 +13,21 @@ import java.util.stream.Stream;
 public final class RuleFile {
   private RuleFile() {}
 
-  /** The names of its alerts; empty, with the problem noted, if it is not such a file. */
+  /**
+   * The names of its alerts; empty, with the problem noted, if it is not such a file. As for
+   * Prometheus, a file may have only comments.
+   */
   public static Optional<List<String>> alerts(Path file, Problems problems) {
     return TextFile.read(file, problems)
-        .flatMap(text -> LocatedYaml.read(file.toString(), text, problems))
-        .flatMap(root -> alerts(root, problems));
+        .flatMap(text ->
+            text.lines().allMatch(line -> line.matches("\\s*(#.*)?|---\\s*"))
+                ? Optional.of(List.<String>of())
+                : LocatedYaml.read(file.toString(), text, problems)
+                    .flatMap(root -> alerts(root, problems)));
   }
 
   private static Optional<List<String>> alerts(LocatedNode root, Problems problems) {
-    if (!(root.at("groups").orElse(null) instanceof LocatedNode.Sequence)) {
+    if (root.at("groups").isEmpty()) {
       return problems.none(
           root.position(),
           "a file of Prometheus rules needs the list `groups`",

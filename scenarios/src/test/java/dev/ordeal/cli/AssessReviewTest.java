@@ -177,6 +177,19 @@ class AssessReviewTest {
   }
 
   @Test
+  void a_slot_that_only_the_outdated_bootstrap_section_has_is_no_weakness() throws IOException {
+    List<String> files = new ArrayList<>(PlantedWeakness.SLOTS_WITHOUT_DECODING.writeInto(folder));
+    files.add(
+        Files.writeString(folder.resolve("shown.yml"), "ttl: 20\nloop_wait: 2\nretry_timeout: 3\n")
+            .toString());
+
+    assertThat(result(review(files)).weaknesses())
+        .extracting(Weakness::rule)
+        .contains("no-failsafe-mode")
+        .doesNotContain("slots-without-decoding", "unbounded-slots");
+  }
+
+  @Test
   void patroni_3_reads_quorum_mode_as_asynchronous() throws IOException {
     var called = review(PlantedWeakness.writeSound(folder), "--rpo=0", "--patroni-version=3.3.2");
 

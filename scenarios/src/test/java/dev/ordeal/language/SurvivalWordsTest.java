@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The words for maintenance, backups and alerts. */
 class SurvivalWordsTest {
@@ -127,6 +128,20 @@ class SurvivalWordsTest {
     assertThat(ScenarioReader.read(Files.writeString(folder.resolve("s.yaml"), text), problems))
         .isEmpty();
     assertThat(problems.inOrder()).extracting(Problem::message).contains(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "---\n# groups: []\n", "groups:\n", "groups: []\n---\n"})
+  void a_file_without_rules_is_accepted_beside_another(String text) throws IOException {
+    Files.writeString(folder.resolve("a.yml"), text);
+    Files.writeString(folder.resolve("b.yml"), "groups: [{ rules: [alert: AgentDown] }]");
+
+    read(
+        "kill: leader",
+        "alert-fires: { alert: AgentDown, within: 5s }",
+        "alerts: { rules: [a.yml, b.yml] }");
+
+    assertThat(problems.inOrder()).isEmpty();
   }
 
   @Test

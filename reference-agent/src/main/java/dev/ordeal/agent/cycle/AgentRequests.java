@@ -139,6 +139,7 @@ final class AgentRequests implements Requests {
         old.store(),
         old.storeRead(),
         server,
+        old.diverged(),
         role,
         isolated ? leadership.suspended() : leadership,
         jobs.current(),

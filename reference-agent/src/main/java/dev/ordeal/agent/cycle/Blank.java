@@ -24,6 +24,7 @@ final class Blank {
         Optional.empty(),
         new NodeSnapshot.StoreRead(false, Instant.EPOCH, now),
         server(ServerState.STOPPED),
+        false,
         MemberRole.UNINITIALIZED,
         new NodeSnapshot.Leadership(
             Optional.empty(), false, false, Optional.empty(), new TreeSet<>()),

@@ -19,6 +19,7 @@ import java.util.SortedSet;
  * Replaced in every cycle and whenever the server's process ends.
  *
  * @param store as last read; absent before the first read
+ * @param diverged whether the server's WAL is known to have diverged from the leader's
  * @param role the role in the member key; remembered while the server does not answer
  */
 public record NodeSnapshot(
@@ -27,6 +28,7 @@ public record NodeSnapshot(
     Optional<StoreView> store,
     StoreRead storeRead,
     Server server,
+    boolean diverged,
     MemberRole role,
     Leadership leadership,
     Optional<Job> job,

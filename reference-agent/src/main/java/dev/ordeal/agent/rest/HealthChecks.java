@@ -137,14 +137,15 @@ final class HealthChecks {
         && !leadsStandbys
         && !snapshot.tags().noLoadBalance()
         && !lags()
-        && !hasDiverged();
+        && !snapshot.diverged()
+        && !isPastEndOfTimeline();
   }
 
   /**
    * Such a replica has rows that the cluster has lost, and receives no new ones. That remains true
    * while the store is unreachable, so the age of the view does not matter.
    */
-  private boolean hasDiverged() {
+  private boolean isPastEndOfTimeline() {
     Server.Wal wal = snapshot.server().wal();
     return !isStandbyCluster()
         && snapshot
@@ -161,6 +162,7 @@ final class HealthChecks {
   private boolean streamsTimelineOfLeader(StoreView view) {
     return snapshot.server().replication().streaming()
         && view.leaderMember()
+            .filter(leader -> leader.role() == MemberRole.PRIMARY)
             .map(leader -> leader.replication().timeline())
             .filter(snapshot.server().wal().timeline()::equals)
             .isPresent();

@@ -7,6 +7,7 @@ import dev.ordeal.agent.policy.model.HistoryLine;
 import dev.ordeal.agent.policy.model.Job;
 import dev.ordeal.agent.policy.model.MemberRole;
 import dev.ordeal.agent.policy.model.ServerState;
+import dev.ordeal.agent.policy.model.StoreView;
 import dev.ordeal.agent.policy.model.SyncState;
 import dev.ordeal.agent.policy.model.SynchronousMode;
 import dev.ordeal.agent.policy.model.Tags;
@@ -71,6 +72,12 @@ class HealthChecksTest {
   }
 
   @Test
+  void a_diverged_replica_gets_no_reads_although_the_history_does_not_show_it() {
+    assertThat(good(Nodes.replica().with(node -> node.diverged = true), Optional.empty()))
+        .containsExactly("/health", "/liveness");
+  }
+
+  @Test
   void a_diverged_replica_gets_no_reads_after_it_has_lost_the_store() {
     Nodes.Node cutOff =
         Nodes.replica()
@@ -90,6 +97,14 @@ class HealthChecksTest {
         Nodes.replica().with(node -> node.store = Optional.of(Nodes.cluster(List.of(ended))));
     assertThat(code(replica, "/replica")).isEqualTo(200);
     assertThat(code(replica.with(node -> node.streaming = false), "/replica")).isEqualTo(503);
+  }
+
+  @Test
+  void the_member_key_that_a_new_leader_had_as_a_replica_does_not_disprove_the_history() {
+    var ended = new HistoryLine(3, new Lsn(60_000_000), "", Optional.empty(), Optional.empty());
+    StoreView view = Nodes.withLeader(Nodes.cluster(List.of(ended)), Optional.of("node3"));
+    assertThat(code(Nodes.replica().with(node -> node.store = Optional.of(view)), "/replica"))
+        .isEqualTo(503);
   }
 
   @Test

@@ -56,6 +56,7 @@ final class Nodes {
     Optional<Moment> leadsUntil = Optional.empty();
     int timeline = 3;
     boolean streaming = true;
+    boolean diverged;
     boolean failsafeActive;
     boolean watchdogFailed;
     boolean diskFull;
@@ -87,6 +88,7 @@ final class Nodes {
                   Optional.of(LEADER_AT),
                   Optional.of(LEADER_AT)),
               new Server.Replication(Optional.empty(), streaming, List.of(), "")),
+          diverged,
           role,
           new NodeSnapshot.Leadership(
               leadsUntil, failsafeActive, watchdogFailed, withoutFastFailover, lostSlots),

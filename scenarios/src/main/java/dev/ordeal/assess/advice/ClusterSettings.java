@@ -107,6 +107,16 @@ public final class ClusterSettings {
                 .findFirst());
   }
 
+  /** The permanent slots in the files of Patroni; a dynamic configuration outdates the others. */
+  public List<JsonNode> slots() {
+    List<UserFile> shown = UserFile.ofKind(subject.files(), UserFile.Kind.DYNAMIC);
+    return (shown.isEmpty() ? nodes() : shown)
+        .stream()
+            .flatMap(file -> file.patroni().map(each -> file.json(each.pathOf("slots"))).stream())
+            .flatMap(JsonNode::valueStream)
+            .toList();
+  }
+
   /** Whether a dynamic setting is known to be on. */
   public boolean isOn(String path) {
     return dynamic(path).filter(PatroniModes::isTrue).isPresent();

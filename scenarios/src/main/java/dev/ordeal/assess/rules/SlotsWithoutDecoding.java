@@ -7,7 +7,6 @@ import dev.ordeal.assess.advice.RuleResult;
 import dev.ordeal.assess.advice.Situation;
 import dev.ordeal.assess.input.Setting;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /** Patroni cannot create a permanent logical slot below {@code wal_level: logical}. */
 final class SlotsWithoutDecoding implements AdviceRule {
@@ -16,11 +15,7 @@ final class SlotsWithoutDecoding implements AdviceRule {
   @Override
   public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
-    boolean hasLogicalSlot =
-        situation.subject().files().stream()
-            .flatMap(file -> file.patroni().map(each -> file.json(each.pathOf("slots"))).stream())
-            .flatMap(JsonNode::valueStream)
-            .anyMatch(slot -> slot.has("plugin"));
+    boolean hasLogicalSlot = settings.slots().stream().anyMatch(slot -> slot.has("plugin"));
     return RuleResult.of(
             new Advice(
                 "a permanent logical slot needs `wal_level: logical`",

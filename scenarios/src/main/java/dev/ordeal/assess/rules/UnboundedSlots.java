@@ -19,12 +19,7 @@ final class UnboundedSlots implements AdviceRule {
   @Override
   public Optional<RuleResult> diagnose(Situation situation) {
     ClusterSettings settings = situation.settings();
-    boolean hasSlots =
-        situation.subject().files().stream()
-            .anyMatch(file ->
-                file.patroni()
-                    .filter(each -> !file.json(each.pathOf("slots")).isEmpty())
-                    .isPresent());
+    boolean hasSlots = !settings.slots().isEmpty();
     boolean keepsMembers =
         settings
             .dynamic("member_slots_ttl")

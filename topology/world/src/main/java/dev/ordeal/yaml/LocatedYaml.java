@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
@@ -57,11 +58,13 @@ public final class LocatedYaml {
       events.next();
       Optional<LocatedNode> root = new NodeReader(file, events, allowsDuplicates, problems).read();
       events.next();
-      if (!events.checkEvent(Event.ID.StreamEnd)) {
-        return problems.none(
-            position(file, events.peekEvent().getStartMark()),
-            "a second YAML document begins here",
-            "put each document in its own file");
+      while (!events.checkEvent(Event.ID.StreamEnd)) {
+        Position second = position(file, events.next().getStartMark());
+        if (!(events.next() instanceof ScalarEvent value && value.getValue().isEmpty())) {
+          return problems.none(
+              second, "a second YAML document begins here", "put each document in its own file");
+        }
+        events.next();
       }
       Optional<Position> space = root.stream().flatMap(LocatedYaml::noBreakSpaces).findFirst();
       return space.isPresent() ? refuseNoBreakSpace(space.get(), problems) : root;
