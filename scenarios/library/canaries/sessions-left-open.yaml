@@ -9,6 +9,7 @@ steps:
   - expect: { leader: another-node }
     within: 40s
   - wait: 5s
+allow: split-brain # Patroni cannot stop its server while it is frozen
 promises:
   old-sessions-closed: { within: 2s }
 expected:
