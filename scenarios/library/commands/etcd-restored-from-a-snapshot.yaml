@@ -29,5 +29,5 @@ steps:
   - expect: { writes: flowing }
     within: 15s
 promises:
-  # Not leaders-at-once: the snapshot overwrites the leader key, which breaks that promise by itself.
+  leaders-at-once: { at-most: 1 }
   acknowledged-writes-lost: { exactly: 0 }

@@ -198,15 +198,25 @@ public record LeadersAtOnce(int atMost) implements Check {
         .anyMatch(commit -> commit.node().equals(node));
   }
 
-  /** Whether the change with this index is the first since the store was restored. */
+  /**
+   * Whether the change with this index is the first since the store was restored. A restore by the
+   * user's own command shows only in a revision below that of the previous holder.
+   */
   private static boolean isRestored(Run run, int index) {
     var changes = run.leaders().changes();
-    return run.faults().stream()
-        .filter(
-            fault -> fault.fault().equals("store-snapshot") && fault.targets().contains("all keys"))
-        .flatMap(fault -> fault.appliedNs().stream())
-        .anyMatch(
-            atNs -> changes.get(index - 1).atNs() <= atNs && atNs <= changes.get(index).atNs());
+    boolean wentBack =
+        changes.subList(0, index).reversed().stream()
+            .filter(change -> change.leader().isPresent())
+            .findFirst()
+            .filter(previous -> previous.revision() > changes.get(index).revision())
+            .isPresent();
+    return wentBack
+        || run.faults().stream()
+            .filter(fault ->
+                fault.fault().equals("store-snapshot") && fault.targets().contains("all keys"))
+            .flatMap(fault -> fault.appliedNs().stream())
+            .anyMatch(
+                atNs -> changes.get(index - 1).atNs() <= atNs && atNs <= changes.get(index).atNs());
   }
 
   private static void judgeDirectHandover(Run run, Span term, String next, Findings findings) {

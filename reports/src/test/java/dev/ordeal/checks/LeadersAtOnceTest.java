@@ -331,6 +331,25 @@ class LeadersAtOnceTest {
             .leader(17_500, "node2"));
   }
 
+  @Test
+  void a_restore_by_a_command_is_known_by_its_revision() {
+    var check = new LeadersAtOnce(1);
+
+    Runs.passes(check, olderKeyAt(1).leader(17_500, "node2"));
+    Runs.fails(check, olderKeyAt(1).leader(17_500, "node3"), "from node1 to node3");
+    Runs.fails(
+        check,
+        olderKeyAt(100_000)
+            .add(new Event.LeaderKeyChanged(17_500_000_000L, Optional.of("node2"), 100_001)),
+        "from node1 to node2");
+  }
+
+  private static EvidenceBuilder olderKeyAt(long revision) {
+    return Runs.failover()
+        .add(new Event.LeaderKeyChanged(17_200_000_000L, Optional.empty(), revision))
+        .add(new Event.LeaderKeyChanged(17_200_100_000L, Optional.of("node1"), revision));
+  }
+
   private static EvidenceBuilder olderKeyAfter(String snapshotTarget) {
     return Runs.failover()
         .fault(17_000, 17_000, 2, "store-snapshot", snapshotTarget)

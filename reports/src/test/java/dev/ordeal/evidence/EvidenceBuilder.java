@@ -78,7 +78,7 @@ public final class EvidenceBuilder {
   /** {@code node} takes the leader key; an empty string means that the key is free. */
   public EvidenceBuilder leader(long atMs, String node) {
     Optional<String> leader = node.isEmpty() ? Optional.empty() : Optional.of(node);
-    return add(new Event.LeaderKeyChanged(atMs * MS, leader, events.size()));
+    return add(new Event.LeaderKeyChanged(atMs * MS, leader, atMs));
   }
 
   public EvidenceBuilder mark(long atMs, int id, String fault, FaultMark mark, String... targets) {
