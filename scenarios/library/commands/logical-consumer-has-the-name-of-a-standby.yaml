@@ -10,7 +10,7 @@ environment:
   agent: { configuration: { ignore_slots: [{ type: logical }] } }
   postgresql: { parameters: { wal_level: logical } }
 first-leader: node1
-workload: { writes: 20/s, statement-limit: 1s }
+workload: { writes: 50/s, statement-limit: 1s }
 steps:
   - sql: { on: node1, run: create table marks (id int) }
   - foreign-receiver: { node: node1, name: node2, kind: logical }

@@ -15,6 +15,8 @@ steps:
     switchover: { to: any-replica }
   - expect: { leader: another-node }
     within: 20s
+  - expect: { writes: flowing }
+    within: 20s
 promises:
   writes-out: { at-most: 8s }
   leader-changes: { exactly: 1 }

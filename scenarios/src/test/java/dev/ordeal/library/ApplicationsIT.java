@@ -37,6 +37,7 @@ class ApplicationsIT {
               writes: 50/s
               reads: 20/s
               application: { %s, rate: 20/s, port: 8080, request: { method: POST, path: "/${NUMBER}" }, read-back: select number from orders }
+            warm-up: 6s # for the 100 calls that a verdict needs
             steps: [{ switchover: {} }, { expect: { leader: another-node }, within: 30s }]
             promises:
               service-restored: { within: 30s }

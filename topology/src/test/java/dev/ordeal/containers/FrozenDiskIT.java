@@ -49,19 +49,17 @@ class FrozenDiskIT {
           var _ = freeze(started, first)) {
         Started.eventually(() ->
             started
-                .environment
-                .probes()
-                .agent(first, LIMIT)
-                .primaryStatus()
-                .equals(Optional.of(503)));
-        // Three cycles in which the leader could give up.
-        Thread.sleep(Duration.ofSeconds(3));
+                .member(first)
+                .container()
+                .getLogs()
+                .contains("the disk of pg_wal does not complete writes"));
+        // The ttl, and three cycles in which the leader could give up.
+        Thread.sleep(Duration.ofSeconds(13));
+        assertThat(started.environment.probes().agent(first, LIMIT).primaryStatus()).contains(200);
       }
       started.awaitSteady();
       assertThat(write(started)).isEqualTo(new Session.Served(first.value(), timeline));
-      assertThat(started.member(first).container().getLogs())
-          .contains("the disk of pg_wal does not complete writes")
-          .doesNotContain("demoting self");
+      assertThat(started.member(first).container().getLogs()).doesNotContain("demoting self");
 
       try (var _ = freeze(started, first)) {
         awaitWritesOn(started, second);
@@ -69,7 +67,7 @@ class FrozenDiskIT {
       started.awaitSteady();
 
       try (var _ = freeze(started, second)) {
-        // The leader's cycle now hangs in writing postgresql.conf.
+        // The leader now has to write postgresql.conf, which hangs.
         var change =
             new Operation.Reconfigure(
                 new TreeMap<>(Map.of("postgresql.parameters.work_mem", "\"5MB\"")));
