@@ -10,6 +10,7 @@ import dev.ordeal.evidence.Reach;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,8 @@ public final class OutageAtHealing {
 
   /** A standby confirms commits before a sample shows that it streams. */
   private static final long SAMPLE_DELAY_NS = 500_000_000;
+
+  private static final int INTERMITTENT_SECONDS = 3;
 
   private OutageAtHealing() {}
 
@@ -155,12 +158,29 @@ public final class OutageAtHealing {
   }
 
   private static boolean isNoticeable(Run run, Outage outage) {
-    return outage.lengthNs() >= LEAST_PAUSE_NS
-        || !run.writes().stream()
-            .filter(write ->
-                outage.fromNs() <= write.scheduledNs() && write.scheduledNs() < outage.toNs())
+    if (outage.lengthNs() >= LEAST_PAUSE_NS) {
+      return true;
+    }
+    return !wasIntermittent(run, outage)
+        && !dueIn(run, outage.fromNs(), outage.toNs())
             .allMatch(write ->
                 Run.isServed(write) || (wasSkipped(write) && followsRecovery(run, outage)));
+  }
+
+  private static Stream<Event.ClientOperation> dueIn(Run run, long fromNs, long toNs) {
+    return run.writes().stream()
+        .filter(write -> fromNs <= write.scheduledNs() && write.scheduledNs() < toNs);
+  }
+
+  /**
+   * Whether each of the seconds before a short pause had both served and failed writes, as under
+   * overload. Such pauses have then been ending without any healing.
+   */
+  private static boolean wasIntermittent(Run run, Outage pause) {
+    return LongStream.range(0, INTERMITTENT_SECONDS)
+        .map(before -> pause.fromNs() - before * LEAST_PAUSE_NS)
+        .allMatch(toNs ->
+            dueIn(run, toNs - LEAST_PAUSE_NS, toNs).map(Run::isServed).distinct().count() == 2);
   }
 
   private static boolean wasSkipped(Event.ClientOperation write) {

@@ -108,6 +108,24 @@ class OutageAtHealingTest {
         .isEqualTo(counts);
   }
 
+  @ParameterizedTest
+  @CsvSource({"6000, 10200, false", "9050, 10200, true", "6000, 11500, true"})
+  void a_short_pause_does_not_count_among_others_that_ended_by_themselves(
+      long failingFromMs, long backMs, boolean counts) {
+    var overloaded =
+        new EvidenceBuilder()
+            .leader(1, "node1")
+            .fault(5_000, 10_100, 1, "power-off", "node2")
+            .appends("node1", 0, 10_000, 100, 1)
+            .failing(failingFromMs, 10_200, 250, ClientOutcome.DEFINITE)
+            .phase(10_000, Phase.HEAL)
+            .appends("node1", backMs, 12_000, 100, 200)
+            .ended(12_000);
+
+    assertThat(OutageAtHealing.explain(Run.of(overloaded.build()), _ -> true).isPresent())
+        .isEqualTo(counts);
+  }
+
   @Test
   void a_further_step_is_not_advised_after_a_step_that_failed() {
     assertThat(explanation(14_000, true)).get().asString().contains("end with `expect");
