@@ -16,6 +16,9 @@ steps:
     start: the-killed
   - expect: { streaming: 2 }
     within: 60s
+  - expect: { writes: flowing }
+    within: 10s
+  - heal: everything # the slow disks cannot carry the load
 promises:
   writes-out: { at-most: 30s }
   leaders-at-once: { at-most: 1 }
