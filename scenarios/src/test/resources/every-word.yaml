@@ -38,7 +38,7 @@ environment:
     proxy-protocol: on
     postgresql-only: on
     connections-per-client: 90
-  pooler: { mode: transaction, size: 10, restart-on-role-change: on, login-retry: 200ms } # session
+  pooler: { mode: transaction, size: 10, restart-on-role-change: on, login-retry: 200ms, connect-timeout: 3s } # session
   security: { client-certificates: on, access-control: on, token-lifetime: 1min }
   versions: { postgresql: 16, etcd: 3.6, patroni: 4.0.7 }
   agent:

@@ -41,9 +41,10 @@ public record AssessmentTables(Assessment assessment) {
       Outcome outcome,
       boolean hasWarning) {}
 
-  /** What the settings predict; none for an old assessment. */
+  /** What the settings predict; none for an old assessment, or if they predict nothing. */
   public List<Table> predicted() {
     return assessment.review().stream()
+        .filter(review -> !review.asIs().isEmpty())
         .map(review ->
             new Table(
                 "What the settings predict",

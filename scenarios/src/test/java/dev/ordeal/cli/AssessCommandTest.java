@@ -77,6 +77,18 @@ class AssessCommandTest {
   }
 
   @Test
+  void a_review_that_predicts_nothing_prints_no_empty_table() throws IOException {
+    PlantedWeakness.writeSound(folder);
+    Path rules =
+        Files.writeString(folder.resolve("rules.yml"), "groups: [{ rules: [alert: Down] }]");
+
+    var called = assess("--plan", "--only=alerts", "--alerts=" + rules);
+
+    assertThat(called.exitCode()).as(called.error()).isZero();
+    assertThat(called.output() + called.error()).doesNotContain("What the settings predict");
+  }
+
+  @Test
   void a_review_reads_the_rule_file() throws IOException {
     PlantedWeakness.writeSound(folder);
     Path rules = Files.writeString(folder.resolve("rules.yml"), "scrape_configs: []");

@@ -69,6 +69,10 @@ public final class PoolerConfiguration {
             Scalars.word(pooler.mode()),
             pooler.size(),
             pooler.loginRetry().toMillis() / 1000.0)
+        + pooler
+            .connectTimeout()
+            .map(time -> "server_connect_timeout = " + time.toMillis() / 1000.0 + "\n")
+            .orElse("")
         + security
             .tls()
             .map(_ -> TLS.formatted(Secrets.MEMBER_FILE, Secrets.AUTHORITY_FILE))

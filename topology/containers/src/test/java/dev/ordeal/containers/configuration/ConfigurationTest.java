@@ -113,4 +113,11 @@ class ConfigurationTest {
                 new PoolerPlan(PoolerPlan.Mode.TRANSACTION, 20, false), PLAN.security()))
         .contains("server_login_retry = 15.0\n");
   }
+
+  @Test
+  void pgbouncer_gets_the_connect_timeout_of_the_file() {
+    EnvironmentPlan plan = Plans.read("pooled", "nodes: 2\npooler: { connect-timeout: 2500ms }\n");
+    assertThat(PoolerConfiguration.of(plan.pooler().orElseThrow(), plan.security()))
+        .contains("server_connect_timeout = 2.5\n");
+  }
 }

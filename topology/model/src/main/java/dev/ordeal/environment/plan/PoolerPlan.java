@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
  * @param loginRetry {@code server_login_retry}
  * @param isInFront whether it is the member {@link #MEMBER}
  * @param isNeverPaused whether switchovers leave a pooler in front running
+ * @param connectTimeout {@code server_connect_timeout}; empty for PgBouncer's default
  */
 public record PoolerPlan(
     Mode mode,
@@ -27,7 +28,8 @@ public record PoolerPlan(
     boolean restartsOnRoleChange,
     Duration loginRetry,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isInFront,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNeverPaused) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNeverPaused,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Duration> connectTimeout) {
   public static final NodeName MEMBER = new NodeName("pooler");
 
   private static final Field<Boolean> IN_FRONT =
@@ -48,6 +50,11 @@ public record PoolerPlan(
           Scalars.milliseconds("PgBouncer", Duration.ofMillis(100), Duration.ofMinutes(10)),
           "How long it waits after a failed login to its server, `server_login_retry`.");
 
+  private static final Field<Duration> CONNECT_TIMEOUT =
+      Field.optional(
+          "connect-timeout",
+          Scalars.milliseconds("PgBouncer", Duration.ofMillis(100), Duration.ofMinutes(10)),
+          "How long a login to its server may take, `server_connect_timeout`.");
   private static final Field<Mode> MODE =
       Field.optional(
           "mode",
@@ -65,7 +72,8 @@ public record PoolerPlan(
       Field.optional(
           "pooler",
           SwitchOrForm.of(
-              Form.of("`pooler`", MODE, SIZE, RESTART, LOGIN_RETRY, IN_FRONT, PAUSE),
+              Form.of(
+                  "`pooler`", MODE, SIZE, RESTART, LOGIN_RETRY, CONNECT_TIMEOUT, IN_FRONT, PAUSE),
               new PoolerPlan(Mode.TRANSACTION, 20, false),
               (base, values) ->
                   new PoolerPlan(
@@ -74,12 +82,13 @@ public record PoolerPlan(
                       values.get(RESTART, base.restartsOnRoleChange),
                       values.get(LOGIN_RETRY, base.loginRetry),
                       values.get(IN_FRONT, base.isInFront),
-                      !values.get(PAUSE, !base.isNeverPaused))),
+                      !values.get(PAUSE, !base.isNeverPaused),
+                      values.get(CONNECT_TIMEOUT).or(base::connectTimeout))),
           "PgBouncer, on each node or in front of the proxy.");
 
   /** With PgBouncer's default for {@code server_login_retry}. */
   public PoolerPlan(Mode mode, int size, boolean restartsOnRoleChange) {
-    this(mode, size, restartsOnRoleChange, USUAL_LOGIN_RETRY, false, false);
+    this(mode, size, restartsOnRoleChange, USUAL_LOGIN_RETRY, false, false, Optional.empty());
   }
 
   void check(EnvironmentPlan plan, Values file, Problems problems) {
