@@ -240,8 +240,9 @@ public final class EnvironmentContainers implements ContainerSet {
             plan, node, addresses.subnet(), secrets.map(store::agentLogin).orElse(Map.of())));
     long hash =
         UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
-    // SQL shows it as a signed number, and pg_controldata as an unsigned one.
-    environment.put("ORDEAL_SYSTEM_IDENTIFIER", Long.toString(hash >>> 1));
+    // SQL shows it as a signed number, and pg_controldata as an unsigned one. Like those of
+    // initdb, it has 19 digits.
+    environment.put("ORDEAL_SYSTEM_IDENTIFIER", Long.toString((hash >>> 2) | (1L << 62)));
     environment.putAll(archiveVariables(plan));
     if (plan.skewableClocks()) {
       environment.put("ORDEAL_SKEWABLE", "1");
