@@ -174,13 +174,17 @@ public final class OutageAtHealing {
 
   /**
    * Whether each of the seconds before a short pause had both served and failed writes, as under
-   * overload. Such pauses have then been ending without any healing.
+   * overload. Such pauses have then been ending without any healing, unless a new fault has caused
+   * this one.
    */
   private static boolean wasIntermittent(Run run, Outage pause) {
-    return LongStream.range(0, INTERMITTENT_SECONDS)
-        .map(before -> pause.fromNs() - before * LEAST_PAUSE_NS)
-        .allMatch(toNs ->
-            dueIn(run, toNs - LEAST_PAUSE_NS, toNs).map(Run::isServed).distinct().count() == 2);
+    long sinceNs = pause.fromNs() - INTERMITTENT_SECONDS * LEAST_PAUSE_NS;
+    return run.faults().stream()
+            .allMatch(fault -> fault.appliedNs().orElse(fault.askedNs()) < sinceNs)
+        && LongStream.range(0, INTERMITTENT_SECONDS)
+            .map(before -> pause.fromNs() - before * LEAST_PAUSE_NS)
+            .allMatch(toNs ->
+                dueIn(run, toNs - LEAST_PAUSE_NS, toNs).map(Run::isServed).distinct().count() == 2);
   }
 
   private static boolean wasSkipped(Event.ClientOperation write) {

@@ -204,12 +204,15 @@ public record LeadersAtOnce(int atMost) implements Check {
    */
   private static boolean isRestored(Run run, int index) {
     var changes = run.leaders().changes();
+    long revision = changes.get(index).revision();
+    // A key that was created after the store had gone back is no restored one.
     boolean wentBack =
-        changes.subList(0, index).reversed().stream()
-            .filter(change -> change.leader().isPresent())
-            .findFirst()
-            .filter(previous -> previous.revision() > changes.get(index).revision())
-            .isPresent();
+        changes.get(index - 1).revision() >= revision
+            && changes.subList(0, index).reversed().stream()
+                .filter(change -> change.leader().isPresent())
+                .findFirst()
+                .filter(previous -> previous.revision() > revision)
+                .isPresent();
     return wentBack
         || run.faults().stream()
             .filter(fault ->

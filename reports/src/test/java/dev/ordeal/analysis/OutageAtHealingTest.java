@@ -109,13 +109,18 @@ class OutageAtHealingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"6000, 10200, false", "9050, 10200, true", "6000, 11500, true"})
+  @CsvSource({
+    "5000, 6000, 10200, false",
+    "5000, 9050, 10200, true",
+    "5000, 6000, 11500, true",
+    "9900, 6000, 10200, true"
+  })
   void a_short_pause_does_not_count_among_others_that_ended_by_themselves(
-      long failingFromMs, long backMs, boolean counts) {
+      long faultMs, long failingFromMs, long backMs, boolean counts) {
     var overloaded =
         new EvidenceBuilder()
             .leader(1, "node1")
-            .fault(5_000, 10_100, 1, "power-off", "node2")
+            .fault(faultMs, 10_100, 1, "power-off", "node2")
             .appends("node1", 0, 10_000, 100, 1)
             .failing(failingFromMs, 10_200, 250, ClientOutcome.DEFINITE)
             .phase(10_000, Phase.HEAL)

@@ -344,6 +344,17 @@ class LeadersAtOnceTest {
         "from node1 to node2");
   }
 
+  @Test
+  void a_key_that_was_created_in_an_emptied_store_must_not_be_taken() {
+    Runs.fails(
+        new LeadersAtOnce(1),
+        Runs.failover()
+            .add(new Event.LeaderKeyChanged(17_000_000_000L, Optional.empty(), 1))
+            .add(new Event.LeaderKeyChanged(17_200_000_000L, Optional.of("node1"), 5))
+            .add(new Event.LeaderKeyChanged(17_500_000_000L, Optional.of("node2"), 6)),
+        "from node1 to node2");
+  }
+
   private static EvidenceBuilder olderKeyAt(long revision) {
     return Runs.failover()
         .add(new Event.LeaderKeyChanged(17_200_000_000L, Optional.empty(), revision))

@@ -34,14 +34,16 @@ public final class LocatedYaml {
     return read(file, text, false, problems);
   }
 
-  /** The same for a file of a program that takes the last of duplicate keys. */
-  public static Optional<LocatedNode> readWithDuplicateKeys(
-      String file, String text, Problems problems) {
+  /**
+   * The same for a file of Patroni, which takes the last of duplicate keys and refuses a final
+   * {@code ---}.
+   */
+  public static Optional<LocatedNode> readAsPyYaml(String file, String text, Problems problems) {
     return read(file, text, true, problems);
   }
 
   private static Optional<LocatedNode> read(
-      String file, String text, boolean allowsDuplicates, Problems problems) {
+      String file, String text, boolean asPyYaml, Problems problems) {
     Position start = new Position(file, 1, 1);
     if (text.length() > LARGEST_FILE_IN_CHARACTERS) {
       return problems.none(
@@ -56,11 +58,12 @@ public final class LocatedYaml {
         return problems.none(start, "the file is empty", "");
       }
       events.next();
-      Optional<LocatedNode> root = new NodeReader(file, events, allowsDuplicates, problems).read();
+      Optional<LocatedNode> root = new NodeReader(file, events, asPyYaml, problems).read();
       events.next();
       while (!events.checkEvent(Event.ID.StreamEnd)) {
         Position second = position(file, events.next().getStartMark());
-        if (!(events.next() instanceof ScalarEvent value && value.getValue().isEmpty())) {
+        if (asPyYaml
+            || !(events.next() instanceof ScalarEvent value && value.getValue().isEmpty())) {
           return problems.none(
               second, "a second YAML document begins here", "put each document in its own file");
         }

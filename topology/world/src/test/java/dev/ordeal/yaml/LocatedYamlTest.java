@@ -125,4 +125,10 @@ class LocatedYamlTest {
     assertThat(problemsOf("")).containsExactly("f:1:1: the file is empty");
     assertThat(problemsOf("# nothing")).containsExactly("f:1:1: the file is empty");
   }
+
+  @Test
+  void a_final_separator_is_refused_only_where_patroni_refuses_it() {
+    assertThat(problemsOf("a: 1\n---\n")).isEmpty();
+    assertThat(LocatedYaml.readAsPyYaml("f", "a: 1\n---\n", new Problems())).isEmpty();
+  }
 }

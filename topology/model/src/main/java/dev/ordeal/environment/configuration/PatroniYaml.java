@@ -36,7 +36,7 @@ public final class PatroniYaml {
    * @param file the name of the file in problems
    */
   public static Optional<LocatedNode> read(String file, String text, Problems problems) {
-    return LocatedYaml.readWithDuplicateKeys(file, text, problems).map(PatroniYaml::resolved);
+    return LocatedYaml.readAsPyYaml(file, text, problems).map(PatroniYaml::resolved);
   }
 
   /** Whether {@code node} is null, as a key without a value is. */
