@@ -97,6 +97,10 @@ class AssessCommandTest {
 
     assertThat(called.exitCode()).isEqualTo(2);
     assertThat(called.error()).contains(rules + ":1:1: a file of Prometheus rules needs");
+
+    Files.writeString(rules, "groups: []");
+    assertThat(assess("--plan", "--alerts=" + rules).error())
+        .contains("--alerts: these files have no alerting rule");
   }
 
   @Test

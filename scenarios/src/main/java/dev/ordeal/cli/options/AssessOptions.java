@@ -10,6 +10,7 @@ import dev.ordeal.yaml.Quantity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -159,6 +160,8 @@ public final class AssessOptions {
       source.put("prometheus", given);
     } else {
       var problems = new Problems();
+      List<String> names = new ArrayList<>();
+      int errorsBefore = errors.size();
       for (String file : alerts) {
         if (!Files.isRegularFile(Path.of(file))) {
           errors.add(
@@ -166,13 +169,18 @@ public final class AssessOptions {
                   + TerminalText.line(file)
                   + "; name a file of Prometheus rules");
         } else {
-          RuleFile.alerts(Path.of(file), problems);
+          RuleFile.alerts(Path.of(file), problems).ifPresent(names::addAll);
         }
         source
             .withArrayProperty("rules")
             .add(Path.of(file).toAbsolutePath().normalize().toString());
       }
       problems.inOrder().forEach(problem -> errors.add(problem.toString()));
+      if (names.isEmpty() && errors.size() == errorsBefore) {
+        errors.add(
+            "--alerts: these files have no alerting rule; add the file that has the rules with the"
+                + " key `alert`");
+      }
     }
     for (String label : alertLabels) {
       String[] parts = label.split("=", 2);

@@ -62,7 +62,7 @@ class FailureScenariosTest {
                     """),
                 problems)
             .orElseThrow();
-    Files.writeString(folder.resolve("rules.yml"), "groups: []");
+    Files.writeString(folder.resolve("rules.yml"), "groups: [{ rules: [alert: Down] }]");
     var features =
         ClusterFeatures.of(
             plan,
