@@ -29,8 +29,8 @@ steps:
         for i in $(seq 200); do
           bash -c 'exec 3<>/dev/tcp/127.0.0.1/8008; printf "GET /replica HTTP/1.0\r\n\r\n" >&3; head -1 <&3'
           sleep 0.04
-        done | cut -d' ' -f2 | sort -u
-      result: "503"
+        done | grep -c ' 503 '
+      result: "200" # every request
       limit: 60s
   - reconfigure: { postgresql.use_pg_rewind: true }
 promises:
