@@ -420,7 +420,10 @@ public final class Agent {
             agentState.storeIfSeen(),
             agentState.storeRead(),
             seen.server(),
-            divergence.holds(seen.fromServer().walComparison(), seen.server().wal()),
+            divergence.holds(
+                seen.fromServer().walComparison(),
+                seen.server().wal(),
+                agentState.storeIfSeen().filter(_ -> !seen.isStandbyCluster())),
             channel.role().current(),
             new NodeSnapshot.Leadership(
                 leadsUntil(seen, holdsKey),
