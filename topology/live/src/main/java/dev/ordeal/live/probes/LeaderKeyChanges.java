@@ -16,6 +16,7 @@ final class LeaderKeyChanges {
   private final Function<String, NodeName> nodeOf;
   private final Function<NodeName, Optional<String>> leaseOf;
   private Optional<Entry> last = Optional.empty();
+  private long lastWritten;
 
   /**
    * @param nodeOf the node of an agent's name
@@ -32,20 +33,24 @@ final class LeaderKeyChanges {
     Optional<Entry> before = last;
     last = Optional.of(now);
     Optional<NodeName> leader = now.value().map(nodeOf);
+    long written = now.version().map(Version::modified).orElse(lastWritten);
+    // An older version comes from a snapshot, whose restore may have raised the store's revision.
+    long revision = written < lastWritten ? written : now.revision();
+    lastWritten = written;
     if (before.isEmpty() || leader.isEmpty() || now.version().isEmpty()) {
-      return List.of(new LeaderKey(leader, now.revision()));
+      return List.of(new LeaderKey(leader, revision));
     }
     Version version = now.version().get();
     Optional<Version> earlier = before.get().version();
     boolean isSameHolder = before.get().value().equals(now.value());
     if (earlier.isPresent() && !version.wasFreeSince(earlier.get())) {
       boolean isRenewal = isSameHolder && before.get().lease().equals(now.lease());
-      return isRenewal ? List.of() : List.of(new LeaderKey(leader, now.revision()));
+      return isRenewal ? List.of() : List.of(new LeaderKey(leader, revision));
     }
-    var taken = new LeaderKey(leader, now.revision(), !isCreatedBy(leader.get(), version));
+    var taken = new LeaderKey(leader, revision, !isCreatedBy(leader.get(), version));
     return earlier.isEmpty() || isSameHolder
         ? List.of(taken)
-        : List.of(new LeaderKey(Optional.empty(), now.revision()), taken);
+        : List.of(new LeaderKey(Optional.empty(), revision), taken);
   }
 
   /**

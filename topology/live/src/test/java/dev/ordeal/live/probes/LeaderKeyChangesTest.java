@@ -67,6 +67,17 @@ class LeaderKeyChangesTest {
         .containsExactly(new LeaderKey(Optional.of(new NodeName("node3")), 12, true));
   }
 
+  @Test
+  void a_restored_key_keeps_its_old_revision_although_that_of_the_store_was_raised() {
+    changes.seen(key("node2", 8, 8, "second"));
+    Entry old = key("node1", 3, 3, "first");
+
+    assertThat(changes.seen(new Entry(old.value(), 1_000_000, old.version())))
+        .containsExactly(free(3), held("node1", 3));
+    assertThat(changes.seen(key("node2", 3, 1_000_001, "second")))
+        .containsExactly(held("node2", 1_000_001));
+  }
+
   private static Entry key(String holder, long created, long modified, String lease) {
     var version = new Version(created, modified, Optional.of(lease), false);
     return new Entry(Optional.of(holder), modified, Optional.of(version));
