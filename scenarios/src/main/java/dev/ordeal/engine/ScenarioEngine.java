@@ -13,7 +13,6 @@ import dev.ordeal.language.ScenarioSecrets;
 import dev.ordeal.language.Step;
 import dev.ordeal.language.StepAction;
 import dev.ordeal.language.WorkloadPlan;
-import dev.ordeal.names.NodeName;
 import dev.ordeal.world.SimulatedWorld;
 import dev.ordeal.world.World;
 import java.nio.file.Path;
@@ -120,9 +119,11 @@ public final class ScenarioEngine {
   private void requireImagesOfUpdates() {
     for (StepAction action : scenario.steps().stream().map(Step::action).distinct().toList()) {
       if (action instanceof StepAction.RollingUpdate(var image, var patroni)) {
-        for (NodeName node : scenario.plan().nodes()) {
-          run.environment().require(new Operation.UpdateNode(node, image, patroni));
-        }
+        run.environment()
+            .requireImages(
+                scenario.plan().nodes().stream()
+                    .map(node -> new Operation.UpdateNode(node, image, patroni))
+                    .toList());
       }
     }
   }

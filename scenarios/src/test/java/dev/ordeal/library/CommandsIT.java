@@ -1,8 +1,10 @@
 package dev.ordeal.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.environment.Application;
+import dev.ordeal.environment.UnsupportedProject;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.FaultMark;
 import dev.ordeal.junit.ScenarioTests;
@@ -71,6 +73,21 @@ class CommandsIT {
         .startsWith("it did not end within 1 s")
         .endsWith("(truncated)")
         .hasSizeLessThan(17_000);
+  }
+
+  @Test
+  void a_missing_image_of_an_update_is_refused() {
+    String rest =
+        """
+        steps:
+          - rolling-update: { image: "ordeal/missing:1" }
+        promises:
+          leaders-at-once: { at-most: 1 }
+        """;
+
+    assertThatThrownBy(() -> run(rest, tests -> tests))
+        .isInstanceOf(UnsupportedProject.class)
+        .hasMessageStartingWith("could not find the image 'ordeal/missing:1'");
   }
 
   @Test

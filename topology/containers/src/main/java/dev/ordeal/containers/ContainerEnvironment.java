@@ -361,8 +361,8 @@ public final class ContainerEnvironment
   }
 
   @Override
-  public void require(Operation.UpdateNode update) {
-    new MemberImages(plan).prepare(update);
+  public void requireImages(List<Operation.UpdateNode> updates) {
+    new MemberImages(plan).prepare(updates);
   }
 
   @Override

@@ -77,9 +77,9 @@ record MemberImages(EnvironmentPlan plan) {
   }
 
   /** Builds what {@link #updated} would have to. */
-  void prepare(Operation.UpdateNode update) {
+  void prepare(List<Operation.UpdateNode> updates) {
     build();
-    updated(update, Optional.empty());
+    updates.forEach(update -> updated(update, Optional.empty()));
   }
 
   /**

@@ -104,11 +104,11 @@ public interface Environment extends AutoCloseable {
   default void require(HttpApplication application) {}
 
   /**
-   * Finds or builds the image of an update before the start, since a build would disturb the run.
+   * Finds or builds the images of updates before the start, since a build would disturb the run.
    *
    * @throws UnsupportedProject if there is no such image
    */
-  default void require(Operation.UpdateNode update) {}
+  default void requireImages(List<Operation.UpdateNode> updates) {}
 
   /** How an application connects; empty in simulation, where the next two methods throw. */
   default Optional<Database> database() {
