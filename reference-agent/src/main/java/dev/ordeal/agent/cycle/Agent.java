@@ -42,7 +42,7 @@ public final class Agent {
   private final LeaseKeeper keeper;
   private final JobRunner jobs;
   private final PromotionCheckpoint checkpoint;
-  private final KnownDivergence divergence = new KnownDivergence();
+
   private final PendingRequests pending = new PendingRequests();
   private final Observer observer;
   private final ActionExecutor actor;
@@ -420,10 +420,7 @@ public final class Agent {
             agentState.storeIfSeen(),
             agentState.storeRead(),
             seen.server(),
-            divergence.holds(
-                seen.fromServer().walComparison(),
-                seen.server().wal(),
-                agentState.storeIfSeen().filter(_ -> !seen.isStandbyCluster())),
+            agentState.hasDiverged(seen),
             channel.role().current(),
             new NodeSnapshot.Leadership(
                 leadsUntil(seen, holdsKey),

@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
  */
 final class AgentState {
   private final CycleChannel channel;
+  private final KnownDivergence divergence = new KnownDivergence();
 
   private StoreView store = StoreView.EMPTY;
   private NodeSnapshot.StoreRead storeRead;
@@ -57,10 +58,18 @@ final class AgentState {
       switch (next.get()) {
         case Report.KeyMayPass() -> keyMayPass = true;
         case Report.WalCompared(var result) -> lastComparison = result;
+        case Report.StartsUnrepaired() -> divergence.startsUnrepaired();
         case Report.CheckpointWritten(long after) -> checkpointedPromotions = after;
         case Report.FailsafeLeader leader -> failsafeLeader = Optional.of(leader);
       }
     }
+  }
+
+  /** Whether the server's WAL is known not to be the leader's, once {@code seen} is remembered. */
+  boolean hasDiverged(Observation seen) {
+    Optional<StoreView> view = storeIfSeen().filter(_ -> !seen.isStandbyCluster());
+    return divergence.holds(seen.fromServer().walComparison(), seen.server().wal(), view)
+        || memory.server().duplicateTimeline();
   }
 
   private void publish() {

@@ -10,45 +10,35 @@ import java.util.Optional;
  * key {@code history} does not show every divergence: it may lack the server's timeline.
  */
 final class KnownDivergence {
-  private WalComparison verdict = WalComparison.UNKNOWN;
+  private boolean isDiverged;
 
   /** The last position of the running replica whose timeline was known. */
   private Optional<Server.Wal> last = Optional.empty();
 
-  /** Whether the server has stopped since, so that its WAL may have been replaced. */
-  private boolean hasStopped;
+  /** The server is about to start with WAL that a comparison has shown to be not the leader's. */
+  void startsUnrepaired() {
+    isDiverged = true;
+    last = Optional.empty();
+  }
 
   /**
-   * A divergence stands until the server is known to have other WAL, or a comparison refutes it.
+   * A divergence stands until the server is known to be on another timeline, or until the next
+   * comparison. A duplicate timeline keeps its number, so the agent's memory follows that case.
    *
    * @param store the view whose history applies to this server
    */
   boolean holds(WalComparison comparison, Server.Wal wal, Optional<StoreView> store) {
     boolean isReplaying = wal.replayed().isPresent();
     boolean isKnown = isReplaying && wal.timeline().isPresent();
-    hasStopped |= !isReplaying;
     if (isKnown) {
-      if (last.filter(before -> isReplaced(before, wal)).isPresent()) {
-        verdict = WalComparison.UNKNOWN;
-      }
+      isDiverged &= last.filter(before -> !before.timeline().equals(wal.timeline())).isEmpty();
       last = Optional.of(wal);
-      hasStopped = false;
     }
     // The comparison of a stopped server is still reported after its rewind.
     if (isReplaying && comparison != WalComparison.UNKNOWN) {
-      verdict = comparison;
+      isDiverged = comparison == WalComparison.DIVERGED;
     }
-    return verdict == WalComparison.DIVERGED
-        || verdict == WalComparison.DUPLICATE_TIMELINE
-        || (!isKnown && store.filter(this::showsDivergenceOfLast).isPresent());
-  }
-
-  /** A copy that replaces a duplicate timeline has the same number. */
-  private boolean isReplaced(Server.Wal before, Server.Wal now) {
-    return !before.timeline().equals(now.timeline())
-        || (verdict == WalComparison.DUPLICATE_TIMELINE
-            && hasStopped
-            && !before.replayed().equals(now.replayed()));
+    return isDiverged || (!isKnown && store.filter(this::showsDivergenceOfLast).isPresent());
   }
 
   private boolean showsDivergenceOfLast(StoreView view) {

@@ -77,6 +77,9 @@ final class Rejoin {
         }
         throw e;
       }
+    } else if (comparison == WalComparison.DIVERGED
+        || comparison == WalComparison.DUPLICATE_TIMELINE) {
+      cycle.report(new Report.StartsUnrepaired());
     }
     removeFragments.run();
     postgres.startAsReplica(upstream, ServerJobs.START_LIMIT);

@@ -27,4 +27,7 @@ sealed interface Report {
   /** This node has accepted a leader by failsafe mode, with the positions of its slots. */
   record FailsafeLeader(String name, SortedMap<String, Lsn> slots, Moment until)
       implements Report {}
+
+  /** The server is about to start with diverged WAL, which could not be rewound. */
+  record StartsUnrepaired() implements Report {}
 }

@@ -2,7 +2,6 @@ package dev.ordeal.agent.cycle;
 
 import static dev.ordeal.agent.policy.model.WalComparison.CONTINUES;
 import static dev.ordeal.agent.policy.model.WalComparison.DIVERGED;
-import static dev.ordeal.agent.policy.model.WalComparison.DUPLICATE_TIMELINE;
 import static dev.ordeal.agent.policy.model.WalComparison.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,14 +91,13 @@ class KnownDivergenceTest {
   }
 
   @Test
-  void only_a_copy_ends_a_duplicate_timeline() {
-    holds(DUPLICATE_TIMELINE, wal(2, 100));
+  void a_server_that_starts_unrepaired_is_diverged_before_its_first_comparison() {
+    holds(UNKNOWN, wal(1, 50));
+    divergence.startsUnrepaired();
 
+    assertThat(holds(UNKNOWN, STOPPED)).isTrue();
     assertThat(holds(UNKNOWN, wal(2, 150))).isTrue();
-    holds(UNKNOWN, STOPPED);
-    assertThat(holds(UNKNOWN, wal(2, 150))).isTrue();
-    holds(UNKNOWN, STOPPED);
-    assertThat(holds(UNKNOWN, wal(2, 400))).isFalse();
+    assertThat(holds(CONTINUES, wal(2, 150))).isFalse();
   }
 
   @Test
