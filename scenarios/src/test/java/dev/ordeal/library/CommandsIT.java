@@ -79,6 +79,7 @@ class CommandsIT {
   void a_missing_image_of_an_update_is_refused() {
     String rest =
         """
+        workload: { writes: 50/s }
         steps:
           - rolling-update: { image: "ordeal/missing:1" }
         promises:
