@@ -24,6 +24,7 @@ import dev.ordeal.agent.postgres.control.Divergence;
 import dev.ordeal.agent.postgres.control.HistoryArchiving;
 import dev.ordeal.agent.postgres.control.LocalQueries;
 import dev.ordeal.agent.postgres.control.LogicalSlotUpkeep;
+import dev.ordeal.agent.postgres.control.RecoveryTarget;
 import dev.ordeal.agent.postgres.control.ReplicaStreaming;
 import dev.ordeal.agent.postgres.control.ServerCheckpoint;
 import dev.ordeal.agent.postgres.control.ServerComponents;
@@ -68,6 +69,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
   private final ServerPromotion promotion;
   private final HistoryArchiving histories;
   private final AbandonedTimeline abandoned;
+  private final RecoveryTarget target;
   private final ServerCheckpoint checkpoint;
   private final SlotUpkeep slots;
   private final LogicalSlotUpkeep logicalSlots;
@@ -93,6 +95,7 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     this.promotion = new ServerPromotion(operations, this.tools.archive());
     this.histories = new HistoryArchiving(parts, this.tools.archive());
     this.abandoned = new AbandonedTimeline(parts, this.tools.archive());
+    this.target = new RecoveryTarget(parts);
     this.checkpoint = new ServerCheckpoint(parts);
     this.slots = new SlotUpkeep(parts, inspection);
     this.logicalSlots = new LogicalSlotUpkeep(parts, inspection, this.tools.logicalSlots());
@@ -248,13 +251,15 @@ public final class PostgresServer implements Postgres, AutoCloseable {
     if (!parts.postmaster().isAlive()) {
       tools.beforeStandby(source);
       abandoned.beforeStart(source);
+      target.beforeStart();
     }
     serverStart.asReplica(source, limit);
   }
 
   @Override
   public Optional<WalComparison> compareWal(Upstream leader) {
-    return Divergence.compare(parts, leader);
+    return Divergence.compare(parts, leader)
+        .map(found -> target.isAbandoned(leader) ? WalComparison.WRONG_TARGET : found);
   }
 
   @Override

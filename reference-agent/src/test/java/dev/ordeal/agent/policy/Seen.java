@@ -449,6 +449,11 @@ public final class Seen {
     return this;
   }
 
+  public Seen withWrongTarget() {
+    fit = WalComparison.WRONG_TARGET;
+    return this;
+  }
+
   public Seen leftBehind() {
     fit = WalComparison.WAL_MISSING;
     return this;

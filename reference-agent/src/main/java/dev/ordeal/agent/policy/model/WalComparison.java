@@ -8,6 +8,8 @@ public enum WalComparison {
   UNKNOWN,
   /** The leader can send the next WAL. */
   CONTINUES,
+  /** The leader continues it, but recovery waits for another timeline until it is restarted. */
+  WRONG_TARGET,
   /** It has diverged from the leader's and must be rewound. */
   DIVERGED,
   /**

@@ -57,6 +57,7 @@ public final class HaPolicy implements Policy {
           new BallotWon(),
           new BallotVoted(),
           new BallotOpened(),
+          new WrongTarget(),
           new WalDiverged(),
           new WalMissing(),
           new StandbyLeader(),

@@ -72,4 +72,14 @@ class WalDivergedTest {
     assertThat(diverged(false, false, false).decision().reason())
         .endsWith("use_pg_rewind is off; reinitialize this member");
   }
+
+  @Test
+  void a_replica_that_only_waits_for_an_abandoned_timeline_is_restarted_and_keeps_its_data() {
+    Seen seen =
+        Seen.replica()
+            .withWrongTarget()
+            .settings(Settings.rewinding(new Rewind(false, true, true)));
+
+    assertThat(seen.decision().actions()).singleElement().isInstanceOf(Action.Rejoin.class);
+  }
 }
