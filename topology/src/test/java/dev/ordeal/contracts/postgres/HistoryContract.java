@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /** History files on the nodes and in the archive; only on {@link RealServers}. */
 interface HistoryContract extends ServerFixture {
   String PLACEHOLDER = "# no entries\n";
+  String PARTIAL = "000000010000000000000001.partial";
 
   /** The command refuses every file that exists, and no server has a restore_command. */
   @Test
@@ -57,6 +58,26 @@ interface HistoryContract extends ServerFixture {
     });
   }
 
+  /** An abandoned promotion has archived its own copy of the last segment of timeline 1. */
+  @Test
+  default void a_partial_segment_that_the_archive_has_already_does_not_hold_up_the_archiver() {
+    at(place -> {
+      Cluster.primaryOfTwo(place).kill();
+      RealNode three = (RealNode) place.three();
+      Path archive = Files.createDirectory(archiveOf(three));
+      Files.writeString(archive.resolve(PARTIAL), "other");
+      restart(three, strictlyArchiving(place, archive));
+
+      three.postgres().promote(3);
+      three.postgres().inspect();
+
+      assertThat(three.data().resolve("pg_wal").resolve(PARTIAL)).exists();
+      three.run("SELECT pg_switch_wal()");
+      place.until(() -> isArchivedAfterWaking(three, archive.resolve("000000030000000000000001")));
+      assertThat(archive.resolve(PARTIAL)).hasContent("other");
+    });
+  }
+
   /**
    * After three failures the archiver sleeps for a minute, which on a slow machine begins before
    * the refused file has left its queue. A reload wakes it.
@@ -92,7 +113,8 @@ interface HistoryContract extends ServerFixture {
   }
 
   @Test
-  default void a_former_primary_gives_up_a_history_file_that_the_archive_refuses() {
+  default void
+      a_former_primary_gives_up_a_history_file_and_a_partial_segment_that_the_archive_refuses() {
     at(place -> {
       Cluster.primaryOfTwo(place).kill();
       RealNode two = (RealNode) place.two();
@@ -104,6 +126,7 @@ interface HistoryContract extends ServerFixture {
       place.three().postgres().promote(3);
       place.three().postgres().checkpoint();
       Files.writeString(Files.createDirectory(archive).resolve("00000002.history"), PLACEHOLDER);
+      Files.writeString(archive.resolve(PARTIAL), "other");
 
       two.postgres().rewind(place.three().upstream());
       two.postgres().startAsReplica(Optional.of(place.three().upstream()), LIMIT);
@@ -178,6 +201,40 @@ interface HistoryContract extends ServerFixture {
       three.run("select pg_wal_replay_resume()");
       Cluster.catchesUp(place, three, place.two());
       assertThat(three.rows()).containsExactly(1L, 2L);
+    });
+  }
+
+  /** Node three has got the history of timeline 2, but none of its WAL. */
+  @Test
+  default void a_standby_that_waits_for_an_abandoned_timeline_needs_one_restart() {
+    at(place -> {
+      Node one = Cluster.primaryOfTwo(place);
+      RealNode two = (RealNode) place.two();
+      RealNode three = (RealNode) place.three();
+      one.postgres().stop(StopMode.FAST, LIMIT);
+      two.postgres().promote(2);
+      two.kill();
+      Files.copy(history(two, 2), history(three, 2));
+      restart(three, place.settings());
+      one.postgres().startAsReplica(Optional.empty(), LIMIT);
+      one.postgres().promote(3);
+      Cluster.writes(one, 1);
+
+      three.postgres().follow(Optional.of(one.upstream()));
+
+      place.until(() ->
+          three
+              .postgres()
+              .compareWal(one.upstream())
+              .equals(Optional.of(WalComparison.WRONG_TARGET)));
+      assertThat(three.rows()).isEmpty();
+      restart(three, place.settings());
+      for (int call = 1; call <= 3; call++) {
+        assertThat(three.postgres().compareWal(one.upstream())).contains(WalComparison.CONTINUES);
+      }
+      three.postgres().follow(Optional.of(one.upstream()));
+      Cluster.catchesUp(place, three, one);
+      assertThat(three.rows()).containsExactly(1L);
     });
   }
 

@@ -25,6 +25,10 @@ import org.slf4j.LoggerFactory;
  * <p>The archive may have a file already, perhaps the real one in place of a placeholder, and then
  * refuse it forever. Without a {@code restore_command} that shows only in the archive taking
  * another file between two failures.
+ *
+ * <p>The same holds for the partial segment that a promotion leaves: an abandoned promotion may
+ * have archived one with the same name and other bytes after the end of the WAL. Recovery does not
+ * read it.
  */
 public final class HistoryArchiving {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryArchiving.class);
@@ -32,6 +36,9 @@ public final class HistoryArchiving {
 
   /** Each follows the archiving of a segment, so that an outage does not explain them all. */
   private static final int MOST_ATTEMPTS = 4;
+
+  /** How many pauses the archiver has for the partial segment, once it has taken the history. */
+  private static final int PAUSES_FOR_PARTIAL = 5;
 
   private final ServerComponents parts;
   private final WalArchive archive;
@@ -67,7 +74,9 @@ public final class HistoryArchiving {
     NavigableMap<Integer, Attempts> open = new TreeMap<>();
     boolean listed = false;
     String lastProblem = "";
-    while (!listed || !open.isEmpty()) {
+    int partialWaits = 0;
+    boolean hasPartial = true;
+    while (!listed || !open.isEmpty() || hasPartial) {
       // The archiver goes first.
       parts.world().sleep(PAUSE);
       if (!isCurrent(term)) {
@@ -79,6 +88,12 @@ public final class HistoryArchiving {
           listed = true;
         }
         unblockArchiver(term, open);
+        hasPartial = archive.isPartialQueued();
+        if (hasPartial
+            && !folder.isHistoryQueued(term.timeline())
+            && ++partialWaits > PAUSES_FOR_PARTIAL) {
+          archive.dequeuePartial();
+        }
         closeGaps(term, open);
       } catch (IOException | PortFailure e) {
         if (!e.toString().equals(lastProblem)) {

@@ -13,8 +13,14 @@ public interface WalArchive {
   /** Runs {@code archive_command}, and returns whether it has succeeded. */
   boolean addHistory(int timeline);
 
-  /** Archives the oldest segment that waits; false if that fails, or if there is none. */
+  /** Archives the oldest complete segment that waits; false if that fails, or if there is none. */
   boolean addSegment();
+
+  /** Whether the partial segment of a promotion waits for the archiver. */
+  boolean isPartialQueued();
+
+  /** Tries to archive that segment, and takes it out of the queue whether or not that succeeds. */
+  void dequeuePartial();
 
   /** A text that changes whenever the server archives a segment. */
   String lastSegment();

@@ -194,20 +194,25 @@ final class ArchiveBacklog {
       String command = command();
       int failures = 0;
       for (String name : saved.names()) {
-        if (!archiveSaved(command, name) && ++failures == FAILURES_PER_ROUND) {
+        if (!archiveSaved(command, name)
+            && !UnarchivedSegments.mayBeRefused(name)
+            && ++failures == FAILURES_PER_ROUND) {
           return;
         }
       }
-      giveUpRefusedHistory();
+      giveUpRefused();
     } catch (IOException | PortFailure e) {
       LOG.warn("could not archive the WAL in {}: {}", saved.data(), e.getMessage());
     }
   }
 
-  /** The archive may have them from a later primary, which adds those that it lacks. */
-  private synchronized void giveUpRefusedHistory() throws IOException {
+  /**
+   * The archive may have them from a later primary, which adds the history files that it lacks.
+   * Recovery reads no partial segment.
+   */
+  private synchronized void giveUpRefused() throws IOException {
     List<String> names = saved.names();
-    if (names.stream().allMatch(UnarchivedSegments::isHistory)) {
+    if (names.stream().allMatch(UnarchivedSegments::mayBeRefused)) {
       for (String name : names) {
         saved.release(name);
         LOG.info("leaving {} to the primary", name);

@@ -10,13 +10,19 @@ import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs {@code archive_command} and {@code restore_command} on this machine. */
 public record LocalWalArchive(ServerSettings settings, ServerConfiguration configuration)
     implements WalArchive {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalWalArchive.class);
+
   @Override
   public boolean isUsed() {
     return !parameter("archive_mode").equals("off");
@@ -61,7 +67,7 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
     var waiting = new UnarchivedSegments(data());
     try {
       Optional<String> oldest =
-          waiting.names().stream().filter(it -> !UnarchivedSegments.isHistory(it)).findFirst();
+          waiting.names().stream().filter(it -> !UnarchivedSegments.mayBeRefused(it)).findFirst();
       if (oldest.isEmpty() || !add(oldest.get())) {
         return false;
       }
@@ -69,6 +75,36 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
       return true;
     } catch (IOException e) {
       throw FileFailure.of("update the archive status", e);
+    }
+  }
+
+  @Override
+  public boolean isPartialQueued() {
+    return !partials().isEmpty();
+  }
+
+  @Override
+  public void dequeuePartial() {
+    for (String name : partials()) {
+      if (!add(name)) {
+        LOG.info("assuming that the archive has {} from an earlier promotion", name);
+      }
+      try {
+        new UnarchivedSegments(data()).markDone(name);
+      } catch (NoSuchFileException _) {
+        // The archiver was first.
+      } catch (IOException e) {
+        throw FileFailure.of("update the archive status", e);
+      }
+    }
+  }
+
+  private List<String> partials() {
+    try {
+      return new UnarchivedSegments(data())
+          .names().stream().filter(UnarchivedSegments::isPartial).toList();
+    } catch (IOException e) {
+      throw FileFailure.of("read the archive status", e);
     }
   }
 

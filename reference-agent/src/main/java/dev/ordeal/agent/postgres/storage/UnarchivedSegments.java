@@ -83,6 +83,16 @@ public record UnarchivedSegments(Path data) {
     return name.matches(WalSegmentName.HISTORY_PATTERN);
   }
 
+  /** Whether it is the last segment of a timeline, as a promotion has left it. */
+  public static boolean isPartial(String name) {
+    return name.endsWith(".partial");
+  }
+
+  /** Whether two servers may archive different files with this name, of which one is refused. */
+  public static boolean mayBeRefused(String name) {
+    return isHistory(name) || isPartial(name);
+  }
+
   /**
    * Marks a crashed primary's last complete segments if they have no status file: PostgreSQL
    * creates that without fsync, and only a primary's checkpoint would create it again.

@@ -37,6 +37,15 @@ record SimulatedWalArchive(SimulatedServer server, ServerComponents parts) imple
             .isPresent();
   }
 
+  /** A simulated promotion leaves no partial segment. */
+  @Override
+  public boolean isPartialQueued() {
+    return false;
+  }
+
+  @Override
+  public void dequeuePartial() {}
+
   @Override
   public boolean addHistory(int timeline) {
     Optional<String> text = server.data().history(timeline);
