@@ -65,11 +65,10 @@ final class AgentState {
     }
   }
 
-  /** Whether the server's WAL is known not to be the leader's, once {@code seen} is remembered. */
+  /** Whether the server's WAL is known not to be the leader's. */
   boolean hasDiverged(Observation seen) {
     Optional<StoreView> view = storeIfSeen().filter(_ -> !seen.isStandbyCluster());
-    return divergence.holds(seen.fromServer().walComparison(), seen.server().wal(), view)
-        || memory.server().duplicateTimeline();
+    return divergence.holds(seen.fromServer().walComparison(), seen.server().wal(), view);
   }
 
   private void publish() {

@@ -23,7 +23,7 @@ final class KnownDivergence {
 
   /**
    * A divergence stands until the server is known to be on another timeline, or until the next
-   * comparison. A duplicate timeline keeps its number, so the agent's memory follows that case.
+   * comparison.
    *
    * @param store the view whose history applies to this server
    */
@@ -36,7 +36,8 @@ final class KnownDivergence {
     }
     // The comparison of a stopped server is still reported after its rewind.
     if (isReplaying && comparison != WalComparison.UNKNOWN) {
-      isDiverged = comparison == WalComparison.DIVERGED;
+      isDiverged =
+          comparison == WalComparison.DIVERGED || comparison == WalComparison.DUPLICATE_TIMELINE;
     }
     return isDiverged || (!isKnown && store.filter(this::showsDivergenceOfLast).isPresent());
   }

@@ -74,7 +74,7 @@ final class WalComparisonQuery {
     boolean ask =
         seen.storeReachable()
             && seen.server().isReplica()
-            && (isNew || !seen.server().replication().streaming())
+            && (isNew || mayBeStuck(seen))
             && seen.job().isEmpty()
             && authority.filter(server -> isCurrent(seen, server)).isPresent()
             && isLed
@@ -95,6 +95,13 @@ final class WalComparisonQuery {
             .flatMap(Answer::comparison);
     isNew &= !comparison.equals(Optional.of(WalComparison.CONTINUES));
     return comparison.orElse(WalComparison.UNKNOWN);
+  }
+
+  /** A replica that only reads the archive never streams; it is stuck only on another timeline. */
+  private static boolean mayBeStuck(Observation seen) {
+    return seen.tags().noStream() && !seen.isStandbyCluster()
+        ? ReplicationSources.mayHaveDiverged(seen)
+        : !seen.server().replication().streaming();
   }
 
   /** WAL that has diverged from a former leader's may well be continued by the present one. */

@@ -2,6 +2,7 @@ package dev.ordeal.agent.cycle;
 
 import static dev.ordeal.agent.policy.model.WalComparison.CONTINUES;
 import static dev.ordeal.agent.policy.model.WalComparison.DIVERGED;
+import static dev.ordeal.agent.policy.model.WalComparison.DUPLICATE_TIMELINE;
 import static dev.ordeal.agent.policy.model.WalComparison.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -106,5 +107,14 @@ class KnownDivergenceTest {
 
     assertThat(holds(CONTINUES, wal(2, 100))).isFalse();
     assertThat(holds(UNKNOWN, wal(2, 100))).isFalse();
+  }
+
+  @Test
+  void a_duplicate_timeline_stands_until_the_next_comparison() {
+    holds(DUPLICATE_TIMELINE, wal(2, 150));
+    holds(UNKNOWN, STOPPED);
+
+    assertThat(holds(UNKNOWN, wal(2, 80))).isTrue();
+    assertThat(holds(CONTINUES, wal(2, 400))).isFalse();
   }
 }

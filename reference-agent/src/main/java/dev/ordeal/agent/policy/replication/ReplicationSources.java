@@ -62,7 +62,8 @@ public final class ReplicationSources {
     if (seen.isStandbyCluster()) {
       return RemotePrimary.of(seen.settings());
     }
-    return upstream.isPresent() && seen.tags().replicateFrom().isPresent()
+    return seen.tags().noStream()
+            || (upstream.isPresent() && seen.tags().replicateFrom().isPresent())
         ? leader(seen)
         : upstream;
   }

@@ -50,8 +50,8 @@ public record ServerAnswer(
    *
    * @param commitTime of the last replayed transaction
    * @param paused by a user, or because a parameter is too small
-   * @param waitsForWal whether a standby without a received position has replayed all that it could
-   *     find
+   * @param waitsForWal whether a standby without a received position or a WAL receiver has replayed
+   *     all that it could find
    * @param hasArchive whether {@code restore_command} is set
    */
   public record Replay(

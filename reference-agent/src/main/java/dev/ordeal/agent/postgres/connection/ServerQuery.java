@@ -26,7 +26,8 @@ public final class ServerQuery {
         'version', current_setting('server_version_num')::int,
         'location', CASE WHEN r.recovery THEN NULL ELSE pg_current_wal_flush_lsn()::text END,
         'received', r.received::text,
-        'waits', CASE WHEN r.recovery AND r.received IS NULL THEN
+        'waits', CASE WHEN r.recovery
+            AND (r.received IS NULL OR (SELECT pid FROM pg_stat_get_wal_receiver()) IS NULL) THEN
           (SELECT bool_or(wait_event = 'RecoveryRetrieveRetryInterval')
             FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup') END,
         'sizes', CASE WHEN r.recovery AND r.received IS NULL THEN (SELECT json_build_object(

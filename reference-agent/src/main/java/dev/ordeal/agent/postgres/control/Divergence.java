@@ -40,8 +40,10 @@ public final class Divergence {
         return Optional.empty();
       }
       TimelineFork.There there = parts.upstream().timelines(leader);
+      TimelineFork.Here local = endingAtFork(parts, here.get(), there).orElse(here.get());
       return Optional.of(
-          TimelineFork.compare(endingAtFork(parts, here.get(), there).orElse(here.get()), there));
+          TimelineFork.compare(
+              there.timeline() > local.timeline() ? asReplayed(parts, local) : local, there));
     } catch (SQLException | IOException e) {
       LOG.debug("could not compare timelines with {}: {}", leader.name(), e.toString());
       return Optional.empty();
@@ -118,6 +120,19 @@ public final class Divergence {
                 here.timeline(), here.begin(), end.position(), false, here.written()));
   }
 
+  /**
+   * A WAL receiver reports the timeline that it requests, even if the request is refused. A standby
+   * that has replayed nothing of it is still at the end of the previous one.
+   */
+  static TimelineFork.Here asReplayed(ServerComponents parts, TimelineFork.Here here)
+      throws IOException {
+    if (!parts.postmaster().isAlive() || !here.begin().equals(Optional.of(here.end()))) {
+      return here;
+    }
+    int parent = parts.directory().timelineFiles().history(here.timeline()).getLast().timeline();
+    return running(parts, parent, here.end());
+  }
+
   private static Optional<WalEnd.Point> endOfWal(ServerComponents parts, ControlData control) {
     try {
       return parts
@@ -139,10 +154,13 @@ public final class Divergence {
     if (end.isEmpty() || here.timeline().isEmpty()) {
       return Optional.empty();
     }
-    int timeline = here.timeline().get();
+    return Optional.of(running(parts, here.timeline().get(), end.get()));
+  }
+
+  static TimelineFork.Here running(ServerComponents parts, int timeline, Lsn end)
+      throws IOException {
     Optional<Lsn> begin = parts.directory().timelineFiles().startOf(timeline);
-    return Optional.of(
-        new TimelineFork.Here(timeline, begin, end.get(), false, parts.written().is(timeline)));
+    return new TimelineFork.Here(timeline, begin, end, false, parts.written().is(timeline));
   }
 
   private static Optional<TimelineFork.Here> ofStopped(ServerComponents parts) throws IOException {

@@ -98,27 +98,20 @@ public final class RecoveryTarget {
       throws SQLException, IOException {
     ServerAnswer answer = parts.query(LocalQueries.Session.WORK);
     Optional<Lsn> before = idleAt;
-    idleAt = answer.replayed().filter(_ -> !answer.streaming() && !answer.replayPaused());
-    if (answer.timeline().isEmpty() || answer.replayed().isEmpty()) {
+    idleAt = answer.replayed().filter(_ -> !answer.streaming());
+    boolean waits = answer.recovery().filter(standby -> standby.replay().waitsForWal()).isPresent();
+    if (!waits || idleAt.isEmpty() || !idleAt.equals(before) || answer.timeline().isEmpty()) {
       return Optional.empty();
     }
-    int own = answer.timeline().get();
-    Lsn replayed = answer.replayed().get();
-    // A WAL receiver reports the timeline that it requests, even if the request is refused.
-    if (timelines.contains(own) && files.startOf(own).equals(answer.replayed())) {
-      return Optional.of(at(files.history(own).getLast().timeline(), replayed));
-    }
+    TimelineFork.Here here =
+        Divergence.asReplayed(
+            parts, Divergence.running(parts, answer.timeline().get(), idleAt.get()));
     for (int timeline : timelines) {
-      if (idleAt.isPresent() && idleAt.equals(before) && descends(timeline, own)) {
-        return Optional.of(at(own, replayed));
+      if (descends(timeline, here.timeline())) {
+        return Optional.of(here);
       }
     }
     return Optional.empty();
-  }
-
-  private TimelineFork.Here at(int timeline, Lsn replayed) throws IOException {
-    return new TimelineFork.Here(
-        timeline, files.startOf(timeline), replayed, false, parts.written().is(timeline));
   }
 
   private boolean descends(int timeline, int ancestor) throws IOException {

@@ -65,6 +65,22 @@ final class ArchiveBacklog {
     restoreLostStatus();
     if (source.isPresent()) {
       saveUnless(List.of("off", "always"), source);
+      savePartials();
+    }
+  }
+
+  /** With {@code archive_mode=always}, one that the archive refuses would block the archiver. */
+  private synchronized void savePartials() {
+    try {
+      for (String name : waiting.names()) {
+        if (UnarchivedSegments.isPartial(name)
+            && parameter("archive_mode").equals(Optional.of("always"))) {
+          waiting.handOver(name, saved);
+          resume();
+        }
+      }
+    } catch (IOException e) {
+      LOG.warn("could not save a partial WAL segment: {}", e.toString());
     }
   }
 
@@ -162,8 +178,15 @@ final class ArchiveBacklog {
         if (promoted || parts.world().monotonic().isAfter(end)) {
           return;
         }
-        ArchiveCommand.run(command, directory.path(), Path.of("pg_wal", name), limit);
-        waiting.markDone(name);
+        try {
+          ArchiveCommand.run(command, directory.path(), Path.of("pg_wal", name), limit);
+          waiting.markDone(name);
+        } catch (PortFailure e) {
+          if (!UnarchivedSegments.mayBeRefused(name)) {
+            throw e;
+          }
+          LOG.warn("could not archive {}: {}", name, e.getMessage());
+        }
       }
     } catch (PortFailure e) {
       LOG.warn("could not archive the remaining WAL: {}", e.getMessage());

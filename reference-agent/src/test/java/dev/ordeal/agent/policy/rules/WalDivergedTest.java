@@ -57,6 +57,15 @@ class WalDivergedTest {
   }
 
   @Test
+  void a_replica_that_only_reads_the_archive_is_rewound_from_the_leader() {
+    Seen seen = diverged(true, false, false).tagged(Map.of("nostream", true));
+
+    assertThat(ReplicationSources.authority(seen.now(), Optional.empty()).map(Upstream::name))
+        .contains("node2");
+    decides(seen, "log-diverged", new Action.Rejoin(Optional.empty()));
+  }
+
+  @Test
   void pg_rewind_comes_before_a_new_copy() {
     assertThat(diverged(true, true, true).decision().actions())
         .singleElement()
