@@ -34,6 +34,9 @@ public final class HaproxyConfiguration {
       tcp-request content reject if WAIT_END
       """;
 
+  /** With the default connect timeout, a forgotten attempt ends before Patroni can step down. */
+  private static final Duration SILENCE_AFTER_CONNECT = Duration.ofSeconds(4);
+
   private HaproxyConfiguration() {}
 
   /**
@@ -75,9 +78,12 @@ public final class HaproxyConfiguration {
                 "${REPLICA_RULES}\n", (proxyProtocol(options, links) + filters(options)).indent(4))
             .replace("${PRIMARY_SERVERS}", servers(plan, proxy, http))
             .replace("${REPLICA_SERVERS}", servers(plan, proxy, http));
-    if (!proxy.shutdownSessions()) {
-      filled = filled.replace(" on-marked-down shutdown-sessions", "");
-    }
+    filled =
+        proxy.shutdownSessions()
+            ? filled.replace(
+                "${SILENCE_LIMIT}",
+                milliseconds(proxy.connections().connectTimeout().plus(SILENCE_AFTER_CONNECT)))
+            : filled.replace(" on-marked-down shutdown-sessions tcp-ut ${SILENCE_LIMIT}", "");
     if (!proxy.connections().redispatch()) {
       filled = withoutLines(filled, "option redispatch");
     }

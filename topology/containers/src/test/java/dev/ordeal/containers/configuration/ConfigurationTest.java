@@ -60,12 +60,12 @@ class ConfigurationTest {
         .contains("http-check send meth OPTIONS uri /primary hdr Ordeal-Patience 800ms")
         .contains(
             "inter 1000ms fastinter 500ms downinter 500ms fall 2 rise 1 on-marked-down"
-                + " shutdown-sessions");
+                + " shutdown-sessions tcp-ut 5000ms");
     String byTcp = haproxy(template, withCheck(ProxyPlan.Check.TCP));
     assertThat(byTcp)
         .contains("server node1 node1:5432 check\n")
         .doesNotContain("httpchk", "http-check")
-        .doesNotContain("shutdown-sessions");
+        .doesNotContain("shutdown-sessions", "tcp-ut");
   }
 
   @Test
