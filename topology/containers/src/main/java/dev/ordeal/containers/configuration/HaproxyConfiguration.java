@@ -78,12 +78,9 @@ public final class HaproxyConfiguration {
                 "${REPLICA_RULES}\n", (proxyProtocol(options, links) + filters(options)).indent(4))
             .replace("${PRIMARY_SERVERS}", servers(plan, proxy, http))
             .replace("${REPLICA_SERVERS}", servers(plan, proxy, http));
-    filled =
-        proxy.shutdownSessions()
-            ? filled.replace(
-                "${SILENCE_LIMIT}",
-                milliseconds(proxy.connections().connectTimeout().plus(SILENCE_AFTER_CONNECT)))
-            : filled.replace(" on-marked-down shutdown-sessions tcp-ut ${SILENCE_LIMIT}", "");
+    if (!proxy.shutdownSessions()) {
+      filled = filled.replace(" on-marked-down shutdown-sessions", "");
+    }
     if (!proxy.connections().redispatch()) {
       filled = withoutLines(filled, "option redispatch");
     }
@@ -138,8 +135,19 @@ public final class HaproxyConfiguration {
                 + node
                 + ":"
                 + (plan.nodePooler().isPresent() ? ServicePorts.POOLER : ServicePorts.POSTGRESQL)
-                + (http ? agentCheck(plan, proxy, node) : " check"))
+                + (http ? agentCheck(plan, proxy, node) : " check")
+                + silenceLimit(proxy))
         .collect(Collectors.joining("\n"));
+  }
+
+  /**
+   * HAProxy 3.0.11 forgets a session that {@code shutdown-sessions} ends while it connects. Without
+   * this limit it would connect when the node returns, send nothing, and delay the shutdown of
+   * PostgreSQL by a minute. That release ignores {@code tcp-ut} in {@code default-server}.
+   */
+  private static String silenceLimit(ProxyPlan proxy) {
+    Duration limit = proxy.connections().connectTimeout().plus(SILENCE_AFTER_CONNECT);
+    return proxy.shutdownSessions() ? " tcp-ut " + milliseconds(limit) : "";
   }
 
   private static String agentCheck(EnvironmentPlan plan, ProxyPlan proxy, NodeName node) {
