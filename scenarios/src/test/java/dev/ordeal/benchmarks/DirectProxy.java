@@ -64,7 +64,7 @@ final class DirectProxy {
     for (NodeName node : plan.nodes()) {
       direct =
           direct.replace(
-              " " + node + ":" + ServicePorts.POSTGRESQL,
+              " ipv4@" + node + ":" + ServicePorts.POSTGRESQL,
               " " + addresses.of(node) + ":" + ServicePorts.POSTGRESQL);
     }
     return Pattern.compile("(?<=0\\.0\\.0\\.0:)\\d+")

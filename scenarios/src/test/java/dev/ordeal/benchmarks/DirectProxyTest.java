@@ -25,10 +25,10 @@ class DirectProxyTest {
 
   @Test
   void servers_have_the_addresses_of_their_containers() {
-    assertThat(usual).contains("server node1 node1:5432 check port 8008");
+    assertThat(usual).contains("server node1 ipv4@node1:5432 check port 8008");
     assertThat(direct)
         .contains("server node1 " + addresses.of(new NodeName("node1")) + ":5432 check port 8008")
-        .doesNotContain(" node1:", " node2:", " node3:");
+        .doesNotContain("node1:", "node2:", "node3:");
   }
 
   @Test

@@ -131,7 +131,7 @@ public final class HaproxyConfiguration {
         .map(node ->
             "    server "
                 + node
-                + " "
+                + " ipv4@"
                 + node
                 + ":"
                 + (plan.nodePooler().isPresent() ? ServicePorts.POOLER : ServicePorts.POSTGRESQL)
@@ -143,7 +143,8 @@ public final class HaproxyConfiguration {
   /**
    * HAProxy 3.0.11 forgets a session that {@code shutdown-sessions} ends while it connects. Without
    * this limit it would connect when the node returns, send nothing, and delay the shutdown of
-   * PostgreSQL by a minute. That release ignores {@code tcp-ut} in {@code default-server}.
+   * PostgreSQL by a minute. That release ignores {@code tcp-ut} unless the line has an IP address,
+   * or a name with its address family.
    */
   private static String silenceLimit(ProxyPlan proxy) {
     Duration limit = proxy.connections().connectTimeout().plus(SILENCE_AFTER_CONNECT);

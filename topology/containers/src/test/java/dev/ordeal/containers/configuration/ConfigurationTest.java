@@ -56,14 +56,14 @@ class ConfigurationTest {
     String template = Home.haproxyTemplate();
     String byHttp = haproxy(template, PLAN);
     assertThat(byHttp)
-        .containsPattern("server node1 node1:5432 check port 8008 .*tcp-ut 5000ms\n")
+        .containsPattern("server node1 ipv4@node1:5432 check port 8008 .*tcp-ut 5000ms\n")
         .contains("http-check send meth OPTIONS uri /primary hdr Ordeal-Patience 800ms")
         .contains(
             "inter 1000ms fastinter 500ms downinter 500ms fall 2 rise 1 on-marked-down"
                 + " shutdown-sessions");
     String byTcp = haproxy(template, withCheck(ProxyPlan.Check.TCP));
     assertThat(byTcp)
-        .contains("server node1 node1:5432 check\n")
+        .contains("server node1 ipv4@node1:5432 check\n")
         .doesNotContain("httpchk", "http-check")
         .doesNotContain("shutdown-sessions");
   }
@@ -74,8 +74,8 @@ class ConfigurationTest {
         Plans.read("mixed", "nodes: 2\nagent: { kind: reference, except: { node2: patroni } }\n");
     assertThat(haproxy(Home.haproxyTemplate(), mixed))
         .contains(
-            "server node1 node1:5432 check port 8008 downinter 50ms tcp-ut 5000ms\n",
-            "server node2 node2:5432 check port 8008 tcp-ut 5000ms\n");
+            "server node1 ipv4@node1:5432 check port 8008 downinter 50ms tcp-ut 5000ms\n",
+            "server node2 ipv4@node2:5432 check port 8008 tcp-ut 5000ms\n");
   }
 
   @Test
