@@ -169,23 +169,34 @@ public final class ImportedHaproxyConfiguration {
   /** The last server is also the pattern for nodes that the file does not know. */
   private void addServer(Section section, HaproxyServer server, Line line, boolean isLast) {
     String options = quoted(replaced(section, line).skip(HaproxyServer.firstOption(line)));
+    // HAProxy 3.0.11 applies tcp-ut only if it knows the family, and the copy uses host names.
+    String family = server.option("tcp-ut").isPresent() && server.hasAddressFamily() ? "ipv4@" : "";
     Optional<ProxyModel.Server> wired = modelOf(section, server);
     if (wired.isEmpty()) {
       route
           .nodes()
           .indexOf(section, server)
           .filter(index -> index < nodes.size())
-          .ifPresent(index -> add(line, server(section.name(), server.name(), index, options)));
+          .ifPresent(index ->
+              add(
+                  line,
+                  server(
+                      section.name(),
+                      server.name(),
+                      family,
+                      nodes.get(index),
+                      serverPort,
+                      options)));
       return;
     }
     if (Math.max(wired.get().node(), wired.get().target()) < nodes.size()) {
-      add(line, server(section.name(), server.name(), wired.get(), options));
+      add(line, server(section.name(), server.name(), family, wired.get(), options));
     }
     if (isLast) {
       String shared = options.replaceAll("(^| )(id|guid) \\S+", "");
       for (int index : route.nodes().unassigned(nodes.size())) {
         String name = "ordeal-" + nodes.get(index);
-        add(line, server(section.name(), name, wired.get().on(index), shared));
+        add(line, server(section.name(), name, family, wired.get().on(index), shared));
       }
     }
   }
@@ -200,7 +211,8 @@ public final class ImportedHaproxyConfiguration {
   }
 
   /** A wrong address, port or check stays wrong. */
-  private String server(String backend, String name, ProxyModel.Server wired, String options) {
+  private String server(
+      String backend, String name, String family, ProxyModel.Server wired, String options) {
     String checked = "";
     if (wired.check() == Check.MISDIRECTED) {
       checked = " addr " + NO_AGENT + " port " + ServicePorts.REST;
@@ -208,17 +220,14 @@ public final class ImportedHaproxyConfiguration {
       checked = " addr " + nodes.get(wired.checked());
     }
     int port = wired.hasClosedPort() ? CLOSED_PORT : serverPort;
-    return server(backend, name, nodes.get(wired.target()), port, options + checked);
+    return server(backend, name, family, nodes.get(wired.target()), port, options + checked);
   }
 
-  private String server(String backend, String name, int index, String options) {
-    return server(backend, name, nodes.get(index), serverPort, options);
-  }
-
-  private String server(String backend, String name, NodeName node, int port, String options) {
+  private String server(
+      String backend, String name, String family, NodeName node, int port, String options) {
     servers.computeIfAbsent(backend, _ -> new LinkedHashMap<>()).put(name, node);
     String rest = (options + " " + overrides.ofServers()).strip();
-    return "server %s %s:%d %s".formatted(quoted(name), node, port, rest);
+    return "server %s %s%s:%d %s".formatted(quoted(name), family, node, port, rest);
   }
 
   /** The words of {@code line} with the ports of Ordeal's nodes and the limit on the lag. */
@@ -293,7 +302,8 @@ public final class ImportedHaproxyConfiguration {
     addOwn("default-server " + complete.ofServers());
     for (int index = 0; index < nodes.size(); index++) {
       String check = isHttp ? "check port " + ServicePorts.REST : "check";
-      addOwn(server(ADDED_READS, nodes.get(index).value(), index, check));
+      addOwn(
+          server(ADDED_READS, nodes.get(index).value(), "", nodes.get(index), serverPort, check));
     }
   }
 

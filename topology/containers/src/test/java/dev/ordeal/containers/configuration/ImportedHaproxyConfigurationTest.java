@@ -51,6 +51,18 @@ class ImportedHaproxyConfigurationTest {
   }
 
   @Test
+  void tcp_ut_takes_effect_in_the_copy_if_it_does_in_the_file() throws IOException {
+    String limited = WRITES.replace("8009", "8009 tcp-ut 5s");
+    String options = "node1:5432 check port 8008 tcp-ut 5s";
+
+    assertThat(lines(of(limited, FILE))).contains("server a " + options);
+    for (String address : List.of("ipv4@east", "10.0.0.1")) {
+      assertThat(lines(of(limited.replace("east", address), FILE)))
+          .contains("server a ipv4@" + options);
+    }
+  }
+
+  @Test
   void only_addresses_and_ports_change_and_mistakes_stay() throws IOException {
     ImportedHaproxyConfiguration file = of(WRITES + "  balanse first\n", FILE);
 

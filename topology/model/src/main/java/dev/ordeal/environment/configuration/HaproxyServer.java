@@ -73,6 +73,12 @@ public record HaproxyServer(String name, HaproxyAddress address, Line line, List
     return name.equals(other.name) && line.position().equals(other.line.position());
   }
 
+  /** Whether its line has an IP address, or a name with a prefix such as {@code ipv4@}. */
+  public boolean hasAddressFamily() {
+    return line.text(firstOption(line) - 1).contains("@")
+        || address.host().matches("[\\d.]+|.*:.*");
+  }
+
   /** The value of an option; the last one counts. */
   public Optional<Word> option(String name) {
     int index = lastIndex(name);
