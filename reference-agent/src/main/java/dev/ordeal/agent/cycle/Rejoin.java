@@ -59,12 +59,14 @@ final class Rejoin {
       throw new PortFailure.Refused(
           "could not read the timeline history of " + authority.get().name());
     }
+    Optional<Upstream> streamsFrom = upstream;
     if (comparison == WalComparison.DIVERGED && seen.settings().rewind().used()) {
       Upstream source = authority.orElseThrow();
       parts.log().info("running pg_rewind from " + source.name());
       try {
         postgres.rewind(source);
         backoff.succeeded();
+        streamsFrom = ReplicationSources.afterRewind(upstream, source);
       } catch (PortFailure.Unavailable e) {
         // Postponed or canceled, which is no reason to remove the data directory.
         cycle.report(new Report.WalCompared(Optional.empty()));
@@ -82,7 +84,7 @@ final class Rejoin {
       cycle.report(new Report.StartsUnrepaired());
     }
     removeFragments.run();
-    postgres.startAsReplica(upstream, ServerJobs.START_LIMIT);
+    postgres.startAsReplica(streamsFrom, ServerJobs.START_LIMIT);
     waitingSince = Optional.empty();
     cycle.report(new Report.WalCompared(Optional.empty()));
   }

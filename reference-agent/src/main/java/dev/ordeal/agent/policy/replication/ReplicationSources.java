@@ -62,10 +62,24 @@ public final class ReplicationSources {
     if (seen.isStandbyCluster()) {
       return RemotePrimary.of(seen.settings());
     }
-    return seen.tags().noStream()
+    return readsOnlyTheArchiveOfALeader(seen)
             || (upstream.isPresent() && seen.tags().replicateFrom().isPresent())
         ? leader(seen)
         : upstream;
+  }
+
+  private static boolean readsOnlyTheArchiveOfALeader(Observation seen) {
+    return seen.tags().noStream() && seen.storeReachable() && seen.store().ballot().isEmpty();
+  }
+
+  /**
+   * The upstream for the start after a rewind. The server needs WAL that may not be archived for a
+   * long time, so even a node tagged {@code nostream}, which has no slot, streams until it runs.
+   */
+  public static Optional<Upstream> afterRewind(Optional<Upstream> upstream, Upstream source) {
+    return upstream.isPresent() || source.remote()
+        ? upstream
+        : Optional.of(new Upstream(source.name(), source.host(), source.port(), Optional.empty()));
   }
 
   /**

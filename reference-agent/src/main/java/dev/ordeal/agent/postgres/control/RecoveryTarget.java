@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
 public final class RecoveryTarget {
   private static final Logger LOG = LoggerFactory.getLogger(RecoveryTarget.class);
 
+  /** With a slow {@code restore_command}, recovery is never seen to wait between two attempts. */
+  private static final int CALLS_WITHOUT_WAIT = 10;
+
   private final ServerComponents parts;
   private final TimelineFiles files;
 
@@ -36,6 +39,9 @@ public final class RecoveryTarget {
 
   /** Where the previous call found the replay, if the standby was not streaming. */
   private volatile Optional<Lsn> idleAt = Optional.empty();
+
+  /** How many calls in a row have found it there again. */
+  private volatile int idleCalls;
 
   public RecoveryTarget(ServerComponents parts) {
     this.parts = parts;
@@ -97,15 +103,18 @@ public final class RecoveryTarget {
   private Optional<TimelineFork.Here> waitingFor(List<Integer> timelines)
       throws SQLException, IOException {
     ServerAnswer answer = parts.query(LocalQueries.Session.WORK);
-    Optional<Lsn> before = idleAt;
-    idleAt = answer.replayed().filter(_ -> !answer.streaming());
+    Optional<Lsn> idle = answer.replayed().filter(_ -> !answer.streaming());
     boolean waits = answer.recovery().filter(standby -> standby.replay().waitsForWal()).isPresent();
-    if (!waits || idleAt.isEmpty() || !idleAt.equals(before) || answer.timeline().isEmpty()) {
+    int calls =
+        idle.isPresent() && idle.equals(idleAt) && !answer.replayPaused() ? idleCalls + 1 : 0;
+    idleAt = idle;
+    idleCalls = calls;
+    if (calls < (waits ? 1 : CALLS_WITHOUT_WAIT) || answer.timeline().isEmpty()) {
       return Optional.empty();
     }
     TimelineFork.Here here =
         Divergence.asReplayed(
-            parts, Divergence.running(parts, answer.timeline().get(), idleAt.get()));
+            parts, Divergence.running(parts, answer.timeline().get(), idle.orElseThrow()));
     for (int timeline : timelines) {
       if (descends(timeline, here.timeline())) {
         return Optional.of(here);

@@ -65,8 +65,8 @@ final class ArchiveBacklog {
     restoreLostStatus();
     if (source.isPresent()) {
       saveUnless(List.of("off", "always"), source);
-      savePartials();
     }
+    savePartials();
   }
 
   /** With {@code archive_mode=always}, one that the archive refuses would block the archiver. */

@@ -63,6 +63,9 @@ class WalDivergedTest {
     assertThat(ReplicationSources.authority(seen.now(), Optional.empty()).map(Upstream::name))
         .contains("node2");
     decides(seen, "log-diverged", new Action.Rejoin(Optional.empty()));
+    Upstream leader = ReplicationSources.leader(seen.now()).orElseThrow();
+    assertThat(ReplicationSources.afterRewind(Optional.empty(), leader))
+        .contains(new Upstream("node2", leader.host(), leader.port(), Optional.empty()));
   }
 
   @Test

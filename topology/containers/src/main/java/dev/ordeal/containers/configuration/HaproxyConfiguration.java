@@ -8,6 +8,8 @@ import dev.ordeal.environment.plan.ProxyPlan;
 import dev.ordeal.live.security.Secrets;
 import dev.ordeal.names.NodeName;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -147,7 +149,14 @@ public final class HaproxyConfiguration {
    * or a name with its address family.
    */
   private static String silenceLimit(ProxyPlan proxy) {
-    Duration limit = proxy.connections().connectTimeout().plus(SILENCE_AFTER_CONNECT);
+    // The checks must notice a silent server first, as they do in the simulation.
+    Duration interval =
+        Collections.max(List.of(proxy.checkInterval(), proxy.checkIntervalWhileChanging()));
+    Duration limit =
+        Collections.max(
+            List.of(
+                proxy.connections().connectTimeout().plus(SILENCE_AFTER_CONNECT),
+                interval.plus(proxy.checkLimit()).multipliedBy(proxy.fall())));
     return proxy.shutdownSessions() ? " tcp-ut " + milliseconds(limit) : "";
   }
 

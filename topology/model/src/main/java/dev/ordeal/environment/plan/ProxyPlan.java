@@ -76,7 +76,7 @@ public record ProxyPlan(
    */
   public record Connections(
       Duration connectTimeout, int retries, boolean redispatch, Duration idleTimeout) {
-    /** The idle timeout is long: a silently cut session must hang until its client gives up. */
+    /** The idle timeout is long: it must not end a session that a fault has silenced. */
     public static final Connections USUAL =
         new Connections(Duration.ofSeconds(1), 2, true, Duration.ofHours(1));
   }
