@@ -63,6 +63,10 @@ class ObserveBudgetIT {
               "alter system reset synchronous_standby_names; select pg_reload_conf()");
           CommandLineProcess ordeal = each.getValue();
           ordeal.awaitPrinted("(last error: 53300)", ObservedServers.LIMIT);
+          ordeal.awaitPrinted("writes resumed", ObservedServers.LIMIT);
+          // A verdict on lost writes needs 100 acknowledged ones; the observation makes 50 a
+          // second.
+          servers.sql(each.getKey(), "select pg_sleep(3)");
           ordeal.interrupt();
           ordeal.await(ObservedServers.LIMIT);
           assertThat(ordeal.printed())
