@@ -8,7 +8,7 @@
  */
 #define NONE 3
 #define COMMITS 2
-#define WRITES 3
+#define WRITES 4
 #define IN(set, i) ((i) != NONE && (((set) >> (i)) & 1))
 #define SIZE(set) (((set) & 1) + (((set) >> 1) & 1))
 #define HAS_ALL(i) ((acknowledged & ~wal[i]) == 0)
