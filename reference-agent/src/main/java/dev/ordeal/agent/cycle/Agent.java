@@ -42,7 +42,6 @@ public final class Agent {
   private final LeaseKeeper keeper;
   private final JobRunner jobs;
   private final PromotionCheckpoint checkpoint;
-
   private final PendingRequests pending = new PendingRequests();
   private final Observer observer;
   private final ActionExecutor actor;
