@@ -1,6 +1,7 @@
 package dev.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -64,9 +65,12 @@ class ObserveBudgetIT {
           CommandLineProcess ordeal = each.getValue();
           ordeal.awaitPrinted("(last error: 53300)", ObservedServers.LIMIT);
           ordeal.awaitPrinted("writes resumed", ObservedServers.LIMIT);
-          // A verdict on lost writes needs 100 acknowledged ones; the observation makes 50 a
-          // second.
-          servers.sql(each.getKey(), "select pg_sleep(3)");
+          String prefix = ordeal.printed().replaceFirst("(?s).*tables are named (\\w+).*", "$1");
+          String count = "select count(*) from " + prefix + "append";
+          // A verdict on lost writes needs 100 acknowledged ones; a row may not have been.
+          await()
+              .atMost(ObservedServers.LIMIT)
+              .until(() -> Integer.parseInt(servers.sql(each.getKey(), count)) >= 150);
           ordeal.interrupt();
           ordeal.await(ObservedServers.LIMIT);
           assertThat(ordeal.printed())

@@ -1,6 +1,7 @@
 package dev.ordeal.contracts.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.ordeal.agent.policy.model.DynamicSettings;
 import dev.ordeal.agent.policy.model.HistoryLine;
@@ -75,6 +76,28 @@ interface HistoryContract extends ServerFixture {
       three.run("SELECT pg_switch_wal()");
       place.until(() -> isArchivedAfterWaking(three, archive.resolve("000000030000000000000001")));
       assertThat(archive.resolve(PARTIAL)).hasContent("other");
+    });
+  }
+
+  /** The archive takes the history files, and is then down for longer than the agent waits. */
+  @Test
+  default void a_partial_segment_outlasts_an_outage_of_the_archive() {
+    at(place -> {
+      Cluster.primaryOfTwo(place).kill();
+      RealNode three = (RealNode) place.three();
+      Path archive = Files.createDirectory(archiveOf(three));
+      Path failures = archive.resolve("failures");
+      restart(three, archivingSegmentsIfUp(place, archive));
+
+      three.postgres().promote(3);
+      three.postgres().inspect();
+      three.run("SELECT pg_switch_wal()");
+      // The archiver stands at the partial segment, so only the agent tries the next one.
+      place.until(() -> Files.exists(failures) && attemptsAfterPartial(failures) >= 2);
+      Files.createFile(archive.resolve("up"));
+
+      place.until(() -> isArchivedAfterWaking(three, archive.resolve("000000030000000000000001")));
+      place.until(() -> isArchivedAfterWaking(three, archive.resolve(PARTIAL)));
     });
   }
 
@@ -296,6 +319,18 @@ interface HistoryContract extends ServerFixture {
   private static DynamicSettings strictlyArchiving(Place place, Path archive) {
     return Settings.archiving(
         place.settings(), "test ! -e " + archive + "/%f && cp %p " + archive + "/%f", "");
+  }
+
+  /** Takes segments only while the file {@code up} exists, and lists the failures. */
+  private static DynamicSettings archivingSegmentsIfUp(Place place, Path archive) {
+    String command =
+        "case %f in *.history) ;; *) test -e DIR/up || { echo %f >>DIR/failures; exit 1; } ;; esac;"
+            + " cp %p DIR/%f";
+    return Settings.archiving(place.settings(), command.replace("DIR", archive.toString()), "");
+  }
+
+  private static long attemptsAfterPartial(Path failures) {
+    return contentOf(failures.toFile()).lines().filter(name -> !name.equals(PARTIAL)).count();
   }
 
   private static Path archiveOf(RealNode node) {

@@ -19,7 +19,10 @@ public interface WalArchive {
   /** Whether the partial segment of a promotion waits for the archiver. */
   boolean isPartialQueued();
 
-  /** Tries to archive that segment, and takes it out of the queue whether or not that succeeds. */
+  /**
+   * Takes that segment out of the queue if it holds up a complete one. It stays there while the
+   * archive takes nothing.
+   */
   void dequeuePartial();
 
   /** A text that changes whenever the server archives a segment. */

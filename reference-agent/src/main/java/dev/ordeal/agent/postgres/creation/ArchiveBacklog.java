@@ -41,6 +41,7 @@ final class ArchiveBacklog {
   private final ServerComponents parts;
   private final UnarchivedSegments waiting;
   private final UnarchivedSegments saved;
+  private final Refusals refusals = new Refusals();
   private final AtomicBoolean saving = new AtomicBoolean();
   private final AtomicBoolean archiving = new AtomicBoolean();
 
@@ -53,7 +54,7 @@ final class ArchiveBacklog {
     this.parts = parts;
     Path data = directory.path().toAbsolutePath();
     this.waiting = new UnarchivedSegments(data);
-    this.saved = new UnarchivedSegments(data.resolveSibling(data.getFileName() + ".unarchived"));
+    this.saved = UnarchivedSegments.savedBeside(data);
   }
 
   /**
@@ -180,8 +181,10 @@ final class ArchiveBacklog {
         }
         try {
           ArchiveCommand.run(command, directory.path(), Path.of("pg_wal", name), limit);
+          refusals.taken(name);
           waiting.markDone(name);
         } catch (PortFailure e) {
+          refusals.failed(name);
           if (!UnarchivedSegments.mayBeRefused(name)) {
             throw e;
           }
@@ -231,14 +234,18 @@ final class ArchiveBacklog {
 
   /**
    * The archive may have them from a later primary, which adds the history files that it lacks.
-   * Recovery reads no partial segment.
+   * Nobody else has a partial segment, so that is kept until the archive has refused it.
    */
   private synchronized void giveUpRefused() throws IOException {
     List<String> names = saved.names();
-    if (names.stream().allMatch(UnarchivedSegments::mayBeRefused)) {
+    if (names.stream()
+        .allMatch(name ->
+            UnarchivedSegments.isHistory(name)
+                || (UnarchivedSegments.isPartial(name) && refusals.isRefused(name)))) {
       for (String name : names) {
         saved.release(name);
-        LOG.info("leaving {} to the primary", name);
+        refusals.forget(name);
+        LOG.info("assuming that the archive gets {} from another primary", name);
       }
     }
   }
@@ -247,12 +254,17 @@ final class ArchiveBacklog {
     try {
       ArchiveCommand.run(command, directory.path(), saved.file(name), ArchiveCommand.LIMIT);
     } catch (PortFailure e) {
+      refusals.failed(name);
       LOG.warn(
-          "could not archive {}: {}; point-in-time recovery needs this file",
+          "could not archive {}: {}; {}",
           saved.file(name),
-          e.getMessage());
+          e.getMessage(),
+          UnarchivedSegments.isPartial(name)
+              ? "delete this file if the archive has one with its name"
+              : "point-in-time recovery needs this file");
       return false;
     }
+    refusals.taken(name);
     synchronized (this) {
       saved.release(name);
     }

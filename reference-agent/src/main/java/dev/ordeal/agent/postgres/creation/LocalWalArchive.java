@@ -85,17 +85,29 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
 
   @Override
   public void dequeuePartial() {
-    for (String name : partials()) {
-      if (!add(name)) {
-        LOG.info("assuming that the archive has {} from an earlier promotion", name);
+    var waiting = new UnarchivedSegments(data());
+    try {
+      if (waiting.names().stream().allMatch(UnarchivedSegments::mayBeRefused)) {
+        return;
       }
-      try {
-        new UnarchivedSegments(data()).markDone(name);
-      } catch (NoSuchFileException _) {
-        // The archiver was first.
-      } catch (IOException e) {
-        throw FileFailure.of("update the archive status", e);
+      for (String name : partials()) {
+        if (hasLibrary()) {
+          UnarchivedSegments saved = UnarchivedSegments.savedBeside(data());
+          waiting.handOver(name, saved);
+          LOG.warn("archive_library has not taken {}; it is kept in {}", name, saved.data());
+        } else if (add(name)) {
+          waiting.markDone(name);
+        } else if (addSegment()) {
+          if (!add(name)) {
+            LOG.info("assuming that the archive has {} from an earlier promotion", name);
+          }
+          waiting.markDone(name);
+        }
       }
+    } catch (NoSuchFileException _) {
+      // The archiver was first.
+    } catch (IOException e) {
+      throw FileFailure.of("update the archive status", e);
     }
   }
 
@@ -110,10 +122,13 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
 
   private boolean add(String name) {
     String command = parameter("archive_command");
-    Optional<String> library = ParameterInFiles.read(settings, configuration, "archive_library");
     return !command.isEmpty()
-        && library.orElse("").isEmpty()
+        && !hasLibrary()
         && ArchiveCommand.succeeds(command, data(), Path.of("pg_wal", name), name);
+  }
+
+  private boolean hasLibrary() {
+    return !ParameterInFiles.read(settings, configuration, "archive_library").orElse("").isEmpty();
   }
 
   @Override
