@@ -159,6 +159,32 @@ interface HistoryContract extends ServerFixture {
     });
   }
 
+  /** Nothing else waits for the archive, so only restore_command tells a refusal from an outage. */
+  @Test
+  default void a_former_primary_keeps_a_partial_segment_until_the_archive_returns_one() {
+    at(place -> {
+      Cluster.primaryOfTwo(place).kill();
+      RealNode two = (RealNode) place.two();
+      Path archive = Files.createDirectory(archiveOf(two));
+      Path asked = archive.resolve("asked");
+      String restore = "echo %f >>DIR/asked; cp DIR/%f %p".replace("DIR", archive.toString());
+      restart(two, Settings.archiving(place.settings(), "false", restore));
+      two.postgres().promote(2);
+      two.kill();
+      place.three().postgres().promote(3);
+      place.three().postgres().checkpoint();
+      Path saved = two.data().resolveSibling("two.unarchived");
+
+      two.postgres().rewind(place.three().upstream());
+      two.postgres().startAsReplica(Optional.of(place.three().upstream()), LIMIT);
+
+      place.until(() -> contentOf(asked.toFile()).lines().filter(PARTIAL::equals).count() >= 2);
+      assertThat(saved.resolve("pg_wal").resolve(PARTIAL)).exists();
+      Files.writeString(archive.resolve(PARTIAL), "other");
+      place.until(() -> Files.notExists(saved));
+    });
+  }
+
   /** A primary has failed between the history file of a skipped timeline and its own. */
   @Test
   default void a_standby_starts_while_the_newest_history_file_in_the_archive_is_empty() {

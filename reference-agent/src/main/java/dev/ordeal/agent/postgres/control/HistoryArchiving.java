@@ -91,8 +91,9 @@ public final class HistoryArchiving {
         hasPartial = archive.isPartialQueued();
         if (hasPartial
             && !folder.isHistoryQueued(term.timeline())
-            && ++partialWaits > PAUSES_FOR_PARTIAL) {
-          archive.dequeuePartial();
+            && ++partialWaits > PAUSES_FOR_PARTIAL
+            && isCurrent(term)) {
+          archive.dequeuePartial(() -> isCurrent(term));
         }
         closeGaps(term, open);
       } catch (IOException | PortFailure e) {

@@ -1,6 +1,7 @@
 package dev.ordeal.agent.postgres.control;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The port to the history files in the WAL archive, through the user's commands. */
 public interface WalArchive {
@@ -22,8 +23,10 @@ public interface WalArchive {
   /**
    * Takes that segment out of the queue if it holds up a complete one. It stays there while the
    * archive takes nothing.
+   *
+   * @param isPrimary asked between the commands: a rewind leaves incomplete segments in the queue
    */
-  void dequeuePartial();
+  void dequeuePartial(BooleanSupplier isPrimary);
 
   /** A text that changes whenever the server archives a segment. */
   String lastSegment();

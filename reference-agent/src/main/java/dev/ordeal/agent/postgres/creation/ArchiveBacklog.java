@@ -233,21 +233,26 @@ final class ArchiveBacklog {
   }
 
   /**
-   * The archive may have them from a later primary, which adds the history files that it lacks.
-   * Nobody else has a partial segment, so that is kept until the archive has refused it.
+   * A later primary adds the history files that the archive lacks. Nobody else has a partial
+   * segment, so that is kept until the archive is known to have one with its name.
    */
-  private synchronized void giveUpRefused() throws IOException {
+  private void giveUpRefused() throws IOException {
     List<String> names = saved.names();
-    if (names.stream()
-        .allMatch(name ->
-            UnarchivedSegments.isHistory(name)
-                || (UnarchivedSegments.isPartial(name) && refusals.isRefused(name)))) {
-      for (String name : names) {
-        saved.release(name);
-        refusals.forget(name);
-        LOG.info("assuming that the archive gets {} from another primary", name);
+    if (!names.stream().allMatch(UnarchivedSegments::mayBeRefused)) {
+      return;
+    }
+    var archive = new LocalWalArchive(settings, parts.configuration());
+    for (String name : names) {
+      if (UnarchivedSegments.isHistory(name) || refusals.isRefused(name) || archive.has(name)) {
+        release(name);
+        LOG.info("leaving {} to another primary", name);
       }
     }
+  }
+
+  private synchronized void release(String name) throws IOException {
+    saved.release(name);
+    refusals.forget(name);
   }
 
   private boolean archiveSaved(String command, String name) throws IOException {
@@ -265,9 +270,7 @@ final class ArchiveBacklog {
       return false;
     }
     refusals.taken(name);
-    synchronized (this) {
-      saved.release(name);
-    }
+    release(name);
     LOG.info("archived {}", saved.file(name));
     return true;
   }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,19 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
 
   @Override
   public Optional<String> history(int timeline) {
+    return restore(name(timeline), file -> Files.readString(file, StandardCharsets.ISO_8859_1));
+  }
+
+  /** Whether {@code restore_command} returns that file. */
+  boolean has(String name) {
+    return restore(name, Files::size).isPresent();
+  }
+
+  private interface Reading<T> {
+    T of(Path file) throws IOException;
+  }
+
+  private <T> Optional<T> restore(String name, Reading<T> reading) {
     // The files of a primary do not have this parameter.
     String command =
         configuration
@@ -41,13 +55,12 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
       return Optional.empty();
     }
     // A command of an aborted promotion may still run, for another timeline.
-    Path restored = Path.of("pg_wal", ".ordeal-history-" + timeline);
+    Path restored = Path.of("pg_wal", ".ordeal-restored-" + name);
     Path file = data().resolve(restored);
     try {
       try {
-        return ArchiveCommand.succeeds(command, data(), restored, name(timeline))
-                && Files.exists(file)
-            ? Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1))
+        return ArchiveCommand.succeeds(command, data(), restored, name) && Files.exists(file)
+            ? Optional.of(reading.of(file))
             : Optional.empty();
       } finally {
         Files.deleteIfExists(file);
@@ -84,7 +97,7 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
   }
 
   @Override
-  public void dequeuePartial() {
+  public void dequeuePartial(BooleanSupplier isPrimary) {
     var waiting = new UnarchivedSegments(data());
     try {
       if (waiting.names().stream().allMatch(UnarchivedSegments::mayBeRefused)) {
@@ -92,12 +105,10 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
       }
       for (String name : partials()) {
         if (hasLibrary()) {
-          UnarchivedSegments saved = UnarchivedSegments.savedBeside(data());
-          waiting.handOver(name, saved);
-          LOG.warn("archive_library has not taken {}; it is kept in {}", name, saved.data());
+          setAside(waiting, name);
         } else if (add(name)) {
           waiting.markDone(name);
-        } else if (addSegment()) {
+        } else if (isPrimary.getAsBoolean() && addSegment() && isPrimary.getAsBoolean()) {
           if (!add(name)) {
             LOG.info("assuming that the archive has {} from an earlier promotion", name);
           }
@@ -108,6 +119,17 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
       // The archiver was first.
     } catch (IOException e) {
       throw FileFailure.of("update the archive status", e);
+    }
+  }
+
+  private void setAside(UnarchivedSegments waiting, String name) throws IOException {
+    UnarchivedSegments saved = UnarchivedSegments.savedBeside(data());
+    try {
+      waiting.handOver(name, saved);
+      LOG.warn("archive_library has not taken {}; archive or delete it", saved.file(name));
+    } catch (NoSuchFileException _) {
+      // The archiver was first.
+      saved.release(name);
     }
   }
 

@@ -146,7 +146,7 @@ public record UnarchivedSegments(Path data) {
    */
   public void handOver(String name, UnarchivedSegments other) throws IOException {
     Files.createDirectories(other.status(""), FileTree.PRIVATE);
-    if (!Files.exists(other.status(name + READY))) {
+    if (!other.names().contains(name)) {
       Files.copy(file(name), other.file(name), StandardCopyOption.REPLACE_EXISTING);
       for (Path each :
           List.of(other.file(name), other.file(""), other.data, other.data.resolveSibling("."))) {

@@ -5,6 +5,7 @@ import dev.ordeal.agent.postgres.control.WalArchive;
 import dev.ordeal.environment.WalChain;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The archive commands that the agent of a simulated node runs. */
 record SimulatedWalArchive(SimulatedServer server, ServerComponents parts) implements WalArchive {
@@ -44,7 +45,7 @@ record SimulatedWalArchive(SimulatedServer server, ServerComponents parts) imple
   }
 
   @Override
-  public void dequeuePartial() {}
+  public void dequeuePartial(BooleanSupplier isPrimary) {}
 
   @Override
   public boolean addHistory(int timeline) {
