@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
@@ -155,13 +156,29 @@ final class PrometheusContainer implements Alerts {
       }
     }
     int targets = jobs.values().stream().mapToInt(Map::size).sum();
+    await(world, () -> api.missingTarget(targets));
+    // A rule such as count(up) < 3 would fire while only some targets have been scraped.
+    ExecAnswer loaded =
+        container.exec(
+            "", START_LIMIT, "sh", "-c", "cp %srules-*.yml /tmp && kill -HUP 1".formatted(FOLDER));
+    if (!loaded.ok()) {
+      throw new EnvironmentFailed("could not give Prometheus its rules: " + loaded.describe());
+    }
+    await(world, api::missingEvaluation);
+  }
+
+  /** What is still missing; empty if nothing. */
+  private interface Obstacle {
+    Optional<String> read() throws IOException;
+  }
+
+  private void await(World world, Obstacle obstacle) {
     try {
       new Wait(world, world.monotonic().plus(START_LIMIT).plus(source.interval().multipliedBy(2)))
           .slowly()
-          .until(() -> obstacle(targets).isEmpty(), "timed out waiting for Prometheus");
+          .until(() -> read(obstacle).isEmpty(), "timed out waiting for Prometheus");
     } catch (EnvironmentFailed e) {
-      throw new EnvironmentFailed(
-          e.getMessage() + obstacle(targets).map(": "::concat).orElse(""), e);
+      throw new EnvironmentFailed(e.getMessage() + read(obstacle).map(": "::concat).orElse(""), e);
     }
   }
 
@@ -171,15 +188,19 @@ final class PrometheusContainer implements Alerts {
         output
             .replaceFirst("(?s).*?" + Pattern.quote(ruleFile(file)) + ": ", "")
             .replaceFirst("(?s)" + Pattern.quote(ruleFile(file)) + ".*", "");
-    return "%s: Prometheus rejects these rules: %s; check them with `promtool check rules`"
+    String words = error.strip().replaceAll("\\s+", " ");
+    Matcher place = Pattern.compile("(\\d+:\\d+): ").matcher(words);
+    boolean hasPlace = place.lookingAt();
+    return "%s%s: Prometheus rejects these rules: %s; check them with `promtool check rules`"
         .formatted(
             AlertSource.Started.path(source.files().get(file)),
-            error.strip().replaceAll("\\s+", " "));
+            hasPlace ? ":" + place.group(1) : "",
+            hasPlace ? words.substring(place.end()) : words);
   }
 
-  private Optional<String> obstacle(int targets) {
+  private static Optional<String> read(Obstacle obstacle) {
     try {
-      return api.obstacle(targets);
+      return obstacle.read();
     } catch (IOException starting) {
       return Optional.of("it does not answer");
     }
@@ -223,7 +244,7 @@ final class PrometheusContainer implements Alerts {
     ObjectNode root = JsonMapper.shared().createObjectNode();
     String interval = source.interval().toMillis() + "ms";
     root.putObject("global").put("scrape_interval", interval).put("evaluation_interval", interval);
-    root.putArray("rule_files").add(FOLDER + "rules-*.yml");
+    root.putArray("rule_files").add("/tmp/rules-*.yml");
     jobs.forEach((name, targets) -> {
       ObjectNode job = root.withArrayProperty("scrape_configs").addObject().put("job_name", name);
       if (plan.security().tls().isPresent() && !name.equals("postgres")) {

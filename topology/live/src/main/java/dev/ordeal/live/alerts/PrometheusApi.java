@@ -108,10 +108,8 @@ public record PrometheusApi(URI url, Map<String, String> matching, Optional<Stri
         .flatMap(group -> group.path("rules").valueStream());
   }
 
-  /**
-   * What is missing until that many targets are up and every rule was evaluated; empty if nothing.
-   */
-  public Optional<String> obstacle(int expected) throws IOException {
+  /** What is missing until that many targets are up; empty if nothing. */
+  public Optional<String> missingTarget(int expected) throws IOException {
     List<JsonNode> targets = get("targets").path("activeTargets").valueStream().toList();
     if (targets.size() < expected) {
       return Optional.of("it has not loaded its targets");
@@ -122,7 +120,7 @@ public record PrometheusApi(URI url, Map<String, String> matching, Optional<Stri
             .valueStream()
             .map(series ->
                 "postgres_exporter cannot log in to " + series.at("/metric/instance").asString(""));
-    return Stream.of(
+    return Stream.concat(
             locked,
             targets.stream()
                 .filter(target -> !target.path("health").asString("").equals("up"))
@@ -131,11 +129,19 @@ public record PrometheusApi(URI url, Map<String, String> matching, Optional<Stri
                         .formatted(
                             target.path("scrapeUrl").asString(""),
                             target.path("lastError").asString(""))
-                        .strip()),
-            allRules()
-                .filter(rule -> rule.path("health").asString("unknown").equals("unknown"))
-                .map(rule -> "the rule " + rule.path("name").asString("") + " was not evaluated"))
-        .flatMap(each -> each)
+                        .strip()))
+        .findFirst();
+  }
+
+  /** What is missing until every rule was evaluated; empty if nothing. */
+  public Optional<String> missingEvaluation() throws IOException {
+    List<JsonNode> rules = allRules().toList();
+    if (rules.isEmpty()) {
+      return Optional.of("it has not loaded its rules");
+    }
+    return rules.stream()
+        .filter(rule -> rule.path("health").asString("unknown").equals("unknown"))
+        .map(rule -> "the rule " + rule.path("name").asString("") + " was not evaluated")
         .findFirst();
   }
 
