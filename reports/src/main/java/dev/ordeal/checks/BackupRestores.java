@@ -169,7 +169,14 @@ public record BackupRestores(
             && cause.isEmpty()
             && losing.filter(most -> ageNs <= most.toNanos()).isPresent();
     if (!missing.isEmpty() && !isAllowed) {
-      broken.accept(content + cause);
+      String excess =
+          losing
+              .filter(_ -> point.isEmpty() && cause.isEmpty())
+              .map(most ->
+                  ". The recovery point is %s, and the promise allows %s; set `archive_timeout` below that"
+                      .formatted(DurationText.of(ageNs), DurationText.of(most)))
+              .orElse("");
+      broken.accept(content + cause + excess);
     }
     if (isAllowed && !missing.isEmpty() && missing.getFirst().equals(wanted.getFirst())) {
       findings.gap(

@@ -84,6 +84,7 @@ public final class ContainerEnvironment
   private static final String STORE_NOT_WRITABLE =
       "timed out waiting for the store to accept writes; see the logs of its members";
 
+  private final RestoreLogs restoreLogs = new RestoreLogs();
   private volatile Optional<String> data = Optional.empty();
   private volatile List<String> passwords = List.of();
 
@@ -427,7 +428,7 @@ public final class ContainerEnvironment
         containers().addresses(),
         superuser,
         this::runOn,
-        () -> RestoreContainer.start(plan, containers(), superuser));
+        () -> RestoreContainer.start(plan, containers(), superuser, restoreLogs));
   }
 
   @Override
@@ -488,6 +489,7 @@ public final class ContainerEnvironment
     Parallel.forEach(
         created().stream().filter(container -> !container.name().equals(APPLICATION)).toList(),
         container -> container.saveLog(since, folder.resolve(container.name() + ".log")));
+    restoreLogs.write(folder, since);
     // Otherwise the cluster would be blamed for disks that Ordeal has lost.
     containers().volumes().requireAttached();
   }

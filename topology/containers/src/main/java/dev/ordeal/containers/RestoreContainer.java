@@ -14,18 +14,20 @@ import dev.ordeal.names.NodeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A container of the nodes' image that can only read their archive, for the restore of a backup.
  */
 record RestoreContainer(
-    EnvironmentContainers containers, MemberContainer container, Login superuser)
+    EnvironmentContainers containers, MemberContainer container, Login superuser, RestoreLogs logs)
     implements ArchiveBackups.FreshNode {
   private static final NodeName NAME = new NodeName("ordeal-restore");
   private static final int HOST = 8;
+  private static final Duration LOG_LIMIT = Duration.ofSeconds(10);
 
   static RestoreContainer start(
-      EnvironmentPlan plan, EnvironmentContainers containers, Login superuser) {
+      EnvironmentPlan plan, EnvironmentContainers containers, Login superuser, RestoreLogs logs) {
     var declared =
         MemberContainerPlan.bare(
                 NAME,
@@ -36,7 +38,7 @@ record RestoreContainer(
             .withVariables(EnvironmentContainers.archiveVariables(plan))
             .withVolumes(containers.volumes().readOnlyArchive());
     return new RestoreContainer(
-        containers, containers.start(ContainerEngine.connect(), declared), superuser);
+        containers, containers.start(ContainerEngine.connect(), declared), superuser, logs);
   }
 
   @Override
@@ -64,6 +66,14 @@ record RestoreContainer(
 
   @Override
   public void close() {
-    containers.remove(NAME);
+    try {
+      Command.Result log = run("tail -c " + Command.MOST_OUTPUT + " /tmp/restored.log", LOG_LIMIT);
+      // There is none if the backup could not be copied.
+      if (log.status().equals(Optional.of(0))) {
+        logs.add(log.output());
+      }
+    } finally {
+      containers.remove(NAME);
+    }
   }
 }
