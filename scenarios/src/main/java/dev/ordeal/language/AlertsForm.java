@@ -123,7 +123,9 @@ final class AlertsForm {
         problems.add(
             name.position(),
             "there is no file " + path,
-            "the path is relative to the scenario file");
+            Files.isDirectory(path) || name.value().contains("*")
+                ? "list each file; folders and patterns are not expanded"
+                : "the path is relative to the scenario file");
       }
     }
     if (problems.size() > before) {

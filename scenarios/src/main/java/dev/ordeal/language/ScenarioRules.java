@@ -3,17 +3,13 @@ package dev.ordeal.language;
 import static dev.ordeal.language.ScenarioForm.*;
 
 import dev.ordeal.environment.plan.AgentPlan;
-import dev.ordeal.environment.plan.DynamicConfiguration;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.StoreKind;
-import dev.ordeal.environment.plan.Versions;
 import dev.ordeal.names.NodeName;
-import dev.ordeal.promises.Capability;
 import dev.ordeal.promises.Promises;
 import dev.ordeal.yaml.Field;
 import dev.ordeal.yaml.Located;
 import dev.ordeal.yaml.LocatedNode;
-import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Scalars;
 import dev.ordeal.yaml.Suggestion;
@@ -25,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Checks the rules for a scenario that its syntax cannot express. */
 final class ScenarioRules {
@@ -35,8 +29,6 @@ final class ScenarioRules {
    * agent, the sensors, and extra clients that step in while others are stalled.
    */
   private static final int MOST_SESSIONS = 165;
-
-  private static final int FIRST_WITH_FAILOVER_SLOTS = 17;
 
   private static final Map<String, String> LOAD_EXAMPLES =
       Map.of(
@@ -72,7 +64,7 @@ final class ScenarioRules {
         RestoreRules.check(file, steps, plan.get(), problems);
       }
       sessions(file, plan.get(), problems);
-      slot(file, plan.get(), problems);
+      ConsumerRules.check(file, steps, plan.get(), problems);
       firstLeader(file, plan.get(), problems);
       ApplicationForm.check(file, problems);
       file.get(WORKLOAD)
@@ -82,48 +74,6 @@ final class ScenarioRules {
       }
     }
     return needs;
-  }
-
-  /** The simulation has neither databases nor plugins, and would not show this mistake. */
-  private static void slot(Values file, EnvironmentPlan plan, Problems problems) {
-    Optional<Values> workload =
-        file.get(WORKLOAD).filter(load -> load.get(ScenarioForm.CONSUMER).isPresent());
-    if (workload.isEmpty() || !plan.offers(Capability.MANAGED_SETTINGS)) {
-      return;
-    }
-    if (workload.get().need(ScenarioForm.CONSUMER).createsFailoverSlot()) {
-      failoverSlot(workload.get().keyOf(ScenarioForm.CONSUMER), plan, problems);
-    }
-    String name = workload.get().need(ScenarioForm.CONSUMER).slot();
-    JsonNode slot =
-        JsonMapper.shared()
-            .valueToTree(DynamicConfiguration.of(plan, Map.of()))
-            .path("slots")
-            .path(name);
-    if (!slot.isMissingNode()
-        && !(slot.path("database").asString("").equals("ordeal")
-            && slot.path("plugin").asString("").matches("pgoutput|test_decoding"))) {
-      problems.add(
-          workload.get().keyOf(ScenarioForm.CONSUMER),
-          "the consumer cannot read the slot `" + name + "`",
-          "declare it with `database: ordeal`, and the plugin pgoutput or test_decoding");
-    }
-  }
-
-  /** The slot is created before the first step, so no step can provide what it needs. */
-  private static void failoverSlot(Position place, EnvironmentPlan plan, Problems problems) {
-    int major = plan.images().versions().postgresql().orElse(Versions.USUAL_POSTGRESQL);
-    if (major < FIRST_WITH_FAILOVER_SLOTS) {
-      problems.add(
-          place,
-          "PostgreSQL %d has no failover slots".formatted(major),
-          "use version %d or later, or a permanent slot".formatted(FIRST_WITH_FAILOVER_SLOTS));
-    } else if (!"logical".equalsIgnoreCase(plan.parameters().get("wal_level"))) {
-      problems.add(
-          place,
-          "a failover slot needs `wal_level: logical`",
-          "set it under `postgresql.parameters` in the environment");
-    }
   }
 
   private static void firstLeader(Values file, EnvironmentPlan plan, Problems problems) {

@@ -62,7 +62,9 @@ class ManualTest {
 
   private static final String SECURED =
       "environment: { based-on: three-nodes, security: on, archive: on, storage: block,"
-          + " data: { size: 15MB } }\n";
+          + " data: { size: 15MB }, postgresql: { parameters: { wal_level: logical } },"
+          + " agent: { configuration: { slots: { feed: { type: logical, database: ordeal,"
+          + " plugin: pgoutput } } } } }\n";
 
   private static final String WITH_ADDRESS =
       "environment: { based-on: three-nodes, route: direct, virtual-address: on }\n";

@@ -62,22 +62,34 @@ class SurvivalWordsTest {
         .contains(message);
   }
 
-  @Test
-  void a_slot_that_the_consumer_cannot_read_is_refused() throws IOException {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          feed | shop | logical | the consumer cannot read the slot `feed`
+          fead | ordeal | logical | there is no slot `fead`; did you mean `feed`?
+          other | ordeal | logical | there is no slot `other`; declare it
+          feed | ordeal | replica | a logical slot needs `wal_level: logical`
+          """)
+  void a_slot_that_the_consumer_cannot_read_is_refused(
+      String slot, String database, String level, String message) throws IOException {
     String text =
         """
         scenario: s
-        environment: { based-on: three-nodes, agent: { configuration: { slots: { feed: { type: logical, database: shop, plugin: pgoutput } } } } }
-        workload: { writes: 50/s, consumer: { slot: feed } }
+        environment:
+          based-on: three-nodes
+          agent: { configuration: { slots: { feed: { type: logical, database: %s, plugin: pgoutput } } } }
+          postgresql: { parameters: { wal_level: %s } }
+        workload: { writes: 50/s, consumer: { slot: %s } }
         steps: [kill: leader]
         promises: { changes-delivered: {} }
-        """;
+        """
+            .formatted(database, level, slot);
 
     assertThat(ScenarioReader.read(Files.writeString(folder.resolve("s.yaml"), text), problems))
         .isEmpty();
-    assertThat(problems.inOrder())
-        .extracting(Problem::message)
-        .containsExactly("the consumer cannot read the slot `feed`");
+    assertThat(problems.inOrder()).singleElement().asString().contains(message);
   }
 
   @ParameterizedTest
@@ -142,6 +154,22 @@ class SurvivalWordsTest {
         "alerts: { rules: [a.yml, b.yml] }");
 
     assertThat(problems.inOrder()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          backup: { on: leader } | backup-restores: {} | '' | remove it, and write `{}`
+          kill: leader | failed-requests: { exactly: 0 } | '' | did you mean `requests-failed`?
+          kill: leader | false-alerts: { exactly: 0 } | alerts: { rules: . } | list each file
+          kill: leader | false-alerts: { exactly: 0 } | alerts: { rules: "*.yml" } | list each file
+          """)
+  void a_mistake_has_a_hint_that_fits(String steps, String promise, String more, String hint)
+      throws IOException {
+    assertThat(read(steps, promise, more)).isEmpty();
+    assertThat(problems.inOrder()).singleElement().asString().contains(hint);
   }
 
   @Test

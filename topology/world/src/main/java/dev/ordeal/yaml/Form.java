@@ -51,7 +51,7 @@ public record Form(String what, List<Field<?>> fields) implements Shape<Values> 
         problems.add(
             entry.key().position(),
             "unknown key `" + key + "` in " + what,
-            Suggestion.hint(key, names()));
+            fields.isEmpty() ? "remove it, and write `{}`" : Suggestion.hint(key, names()));
       } else {
         Shape<?> shape = fields.get(index).shape();
         shape.read(entry.value(), problems).ifPresent(value -> read.put(key, value));

@@ -19,8 +19,8 @@ public final class Suggestion {
   /**
    * The known word that differs from {@code word} by the fewest edits (insertion, deletion, change,
    * exchange of neighbours), if it is near enough: at most one edit for every three letters, and at
-   * least one. Failing that, the only one that it abbreviates. Case and the separators within a
-   * word are ignored.
+   * least one. Failing that, the only one that it abbreviates, or one with the same parts in
+   * another order. Case and the separators within a word are ignored.
    */
   public static Optional<String> nearest(String word, Collection<String> known) {
     int limit = Math.max(1, word.length() / 3);
@@ -28,7 +28,12 @@ public final class Suggestion {
     return known.stream()
         .filter(candidate -> distance(normalized, normalized(candidate)) <= limit)
         .min(Comparator.comparingInt(candidate -> distance(normalized, normalized(candidate))))
-        .or(() -> abbreviated(normalized, known));
+        .or(() -> abbreviated(normalized, known))
+        .or(() -> known.stream().filter(each -> parts(each).equals(parts(word))).findFirst());
+  }
+
+  private static List<String> parts(String word) {
+    return Stream.of(normalized(word).split("-")).sorted().toList();
   }
 
   /** Each part may be cut short, as in {@code sync-standby}. */
