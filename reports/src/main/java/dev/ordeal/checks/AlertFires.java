@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * the first fault. The time includes up to one interval between two readings.
  *
  * <p>Inconclusive if no fault was applied, if the alerts were not read throughout that time, or if
- * the only such alert was active before the fault.
+ * the only such alert that fired was already pending or firing before the fault.
  */
 public record AlertFires(List<String> alerts, Duration within) implements Check {
   public AlertFires {
@@ -81,10 +81,15 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
             .toList();
     Optional<AlertSpan> first = caused.stream().filter(AlertSpan::isFiring).findFirst();
     long dueNs = faultNs + within.toNanos();
+    Optional<AlertSpan> anyway =
+        spans.stream()
+            .filter(each -> each.isFiring() && !caused.contains(each) && each.fromNs() <= dueNs)
+            .filter(each -> each.fromNs() > faultNs || each.includes(faultNs))
+            .findFirst();
     if (first.filter(alert -> alert.fromNs() <= dueNs).isPresent()) {
       findings.witness(sentence(first.get(), faultNs), List.of(), faultNs, first.get().fromNs());
-    } else if ((name.isEmpty() || caused.isEmpty()) && !earlier.isEmpty()) {
-      findings.gap(earlier.getFirst().words() + " was active before the fault");
+    } else if ((name.isEmpty() || caused.isEmpty()) && anyway.isPresent()) {
+      findings.gap(anyway.get().words() + " was pending or firing before the fault");
     } else if (findings.needAlerts(faultNs, dueNs)) {
       String missed =
           first
@@ -94,7 +99,8 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
                       + " within "
                       + DurationText.of(within)
                       + " of the fault");
-      findings.violation(missed + cause(run, name, caused), List.of(), faultNs, dueNs);
+      List<AlertSpan> relevant = name.isPresent() && caused.isEmpty() ? earlier : caused;
+      findings.violation(missed + cause(run, name, relevant), List.of(), faultNs, dueNs);
     }
     return first;
   }
@@ -139,6 +145,6 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
                                 .formatted(rule.name(), metric)))
                 .stream())
         .findFirst()
-        .orElse(caused.isEmpty() ? ": no expression matched" : "");
+        .orElse(caused.isEmpty() && name.isPresent() ? ": its expression never had a result" : "");
   }
 }

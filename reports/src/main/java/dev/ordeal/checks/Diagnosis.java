@@ -124,6 +124,7 @@ public final class Diagnosis {
             .map(fault -> "`" + fault.words() + "`")
             .distinct()
             .collect(Collectors.joining(", "));
+    String where = named.isEmpty() ? "at that time" : "elsewhere";
     return new Verdict(
         verdict.promise(),
         verdict.bound(),
@@ -131,7 +132,7 @@ public final class Diagnosis {
         verdict.words()
             + " "
             + text
-            + (others.isEmpty() ? "" : " In force elsewhere: " + others + "."),
+            + (others.isEmpty() ? "" : " In force " + where + ": " + others + "."),
         verdict.witnesses(),
         verdict.figures());
   }
@@ -248,7 +249,7 @@ public final class Diagnosis {
       return quotes;
     }
     return logs.stream().anyMatch(log -> run.evidence().logs().read(log, _ -> {}))
-        ? "No error was logged there at that time."
+        ? "No unusual error was logged there at that time."
         : "The run has no log of it.";
   }
 

@@ -34,6 +34,9 @@ final class Findings {
   /** Two intervals of the lowest rate of writes by which pauses are measured. */
   private static final long MAX_SCHEDULE_GAP_NS = 200_000_000;
 
+  /** One such interval, with room for rounding. */
+  private static final long MAX_MEAN_INTERVAL_NS = 105_000_000;
+
   private static final long MAX_ALERT_SILENCE_NS = 3_000_000_000L;
 
   private final Check check;
@@ -259,6 +262,11 @@ final class Findings {
         break;
       }
       lastNs = pause.fromNs();
+    }
+    if (pauses.size() > 1
+        && pauses.getLast().fromNs() - pauses.getFirst().fromNs()
+            > MAX_MEAN_INTERVAL_NS * (pauses.size() - 1)) {
+      gap("Fewer than 10 writes per second were scheduled");
     }
     if (pauses.isEmpty()) {
       gap("No write was scheduled after the first step");

@@ -352,7 +352,7 @@ public final class Promises {
           new PromiseType(
               "alert-fires",
               "time from the first fault until an alert fired",
-              new Breach(Topic.LATE, "no alert fired in time"),
+              new Breach(Topic.LATE, "an alert did not fire in time"),
               needs("", Capability.ALERTS),
               PromiseForms::alertFires),
           new PromiseType(

@@ -110,6 +110,18 @@ class AlertPromisesTest {
   }
 
   @Test
+  void an_alert_that_stays_pending_from_before_the_fault_tells_nobody() {
+    readUntil(50);
+    rule(120);
+    alert(2, State.PENDING);
+
+    assertThat(List.of(FIRES, new AlertFires(List.of(), TEN)))
+        .extracting(this::outcome)
+        .containsOnly(Outcome.FAIL);
+    assertThat(FIRES.judge(run.build()).words()).contains("has a `for` of");
+  }
+
+  @Test
   void a_prometheus_that_does_not_answer_breaks_and_holds_nothing() {
     readUntil(3);
     run.add(new Event.AlertsRead(4 * SECOND, Optional.of("refused")));

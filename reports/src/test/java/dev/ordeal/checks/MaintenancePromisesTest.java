@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MaintenancePromisesTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -62,6 +64,23 @@ class MaintenancePromisesTest {
 
   private static Verdict judge(Check check, EvidenceBuilder run) {
     return check.judge(run.build());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, PASS", "125, INCONCLUSIVE", "200, INCONCLUSIVE"})
+  void pauses_are_measured_only_with_ten_writes_a_second(int intervalMs, Outcome outcome) {
+    EvidenceBuilder run =
+        new EvidenceBuilder()
+            .leader(0, "node1")
+            .phase(1000, Phase.FAULTS)
+            .appends("node1", 0, 6000, intervalMs, 1)
+            .fault(2000, 2001, 1, "switchover", "node1")
+            .phase(6000, Phase.COLLECT)
+            .ended(6100);
+
+    assertThat(List.of(new LongestPause(SECOND, Optional.empty()), new TotalDowntime(SECOND)))
+        .extracting(check -> judge(check, run).outcome())
+        .containsOnly(outcome);
   }
 
   @Test

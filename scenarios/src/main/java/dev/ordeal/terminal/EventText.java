@@ -38,6 +38,8 @@ public final class EventText {
               : Optional.of("  step " + (step.index() + 1) + " did not complete: " + step.words());
       case Event.FaultMarked fault -> fault(fault);
       case Event.LeaderKeyChanged key -> Optional.of("  leader: " + key.leader().orElse("none"));
+      case Event.AlertChanged alert when alert.state() == Event.AlertChanged.State.FIRING ->
+          Optional.of("  alert " + shortened(alert.name() + "{" + alert.labels() + "}") + " fires");
       case Event.Note note -> Optional.of("  note: " + note.words());
       case Event.RunEnded ended ->
           ended.completed() ? Optional.empty() : Optional.of("run aborted: " + ended.reason());

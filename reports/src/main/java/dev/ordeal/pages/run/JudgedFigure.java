@@ -38,13 +38,23 @@ final class JudgedFigure {
             + " with two nodes accepting writes at once, which the promise forbids";
   }
 
+  /** The median may break {@code longest-pause} although the longest pause is within its bound. */
+  private static String median(Verdict cause) {
+    return cause.figures().stream()
+        .filter(figure -> figure.name().equals("median pause") && figure.hasValue())
+        .map(figure -> "median " + Html.element("b", figure.text()) + "; ")
+        .findFirst()
+        .orElse("");
+  }
+
   private static String figure(Verdict cause) {
     return Promises.comparedFigure(cause)
         .map(figure ->
-            "%s: %s, %s%s promised"
+            "%s: %s, %s%s%s promised"
                 .formatted(
                     Html.text(figure.label()),
                     Html.element("b", figure.text()),
+                    median(cause),
                     cause.promise().equals(Explanation.SERVICE) ? "recovery " : "",
                     Html.text(cause.bound())))
         .orElse("");

@@ -10,6 +10,7 @@ import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.checks.VerdictTable;
 import dev.ordeal.checks.WritesOut;
+import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Evidence;
 import dev.ordeal.evidence.RunDescription;
 import dev.ordeal.evidence.RunFolder;
@@ -34,6 +35,12 @@ import java.util.stream.Stream;
  * whether the promises held, how long writes were out, and why.
  */
 public final class RunPage {
+  private static final String ALERT_LEGEND =
+      """
+      <span><i class="pending"></i>alert is pending</span>
+      <span><i class="firing"></i>alert fires</span>
+      """;
+
   private final RunFolder folder;
   private final Evidence evidence;
   private final List<Verdict> verdicts;
@@ -99,7 +106,9 @@ public final class RunPage {
         .filter(_ -> !explainsService)
         .ifPresent(service -> html.append(JudgedFigure.html(service)));
     html.append(OutageBlock.html(run, outage, limit, phases));
-    html.append(PageFrame.resource(RunPage.class, "timeline.html"));
+    html.append(
+        PageFrame.resource(RunPage.class, "timeline.html")
+            .formatted(evidence.list(Event.AlertsRead.class).isEmpty() ? "" : ALERT_LEGEND));
     promises();
     html.append(ProxyTable.html(evidence));
     about(repeat, WalRate.of(run));
