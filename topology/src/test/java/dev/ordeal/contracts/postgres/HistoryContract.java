@@ -73,8 +73,12 @@ interface HistoryContract extends ServerFixture {
       three.postgres().inspect();
 
       assertThat(three.data().resolve("pg_wal").resolve(PARTIAL)).exists();
+      // Even without a segment behind it: the archiver of a shutdown would not get past it.
+      Path saved = three.data().resolveSibling("three.unarchived");
+      place.until(() -> Files.exists(saved.resolve("pg_wal/archive_status/" + PARTIAL + ".ready")));
       three.run("SELECT pg_switch_wal()");
       place.until(() -> isArchivedAfterWaking(three, archive.resolve("000000030000000000000001")));
+      place.until(() -> Files.notExists(saved));
       assertThat(archive.resolve(PARTIAL)).hasContent("other");
     });
   }
@@ -92,8 +96,9 @@ interface HistoryContract extends ServerFixture {
       three.postgres().promote(3);
       three.postgres().inspect();
       three.run("SELECT pg_switch_wal()");
-      // The archiver stands at the partial segment, so only the agent tries the next one.
-      place.until(() -> Files.exists(failures) && attemptsAfterPartial(failures) >= 2);
+      // The archiver tries the next segment only when the partial one has left its queue.
+      place.until(
+          () -> isArchivedAfterWaking(three, failures) && attemptsAfterPartial(failures) >= 2);
       Files.createFile(archive.resolve("up"));
 
       place.until(() -> isArchivedAfterWaking(three, archive.resolve("000000030000000000000001")));
@@ -156,32 +161,6 @@ interface HistoryContract extends ServerFixture {
 
       place.until(() -> Files.notExists(two.data().resolveSibling("two.unarchived")));
       assertThat(archive.resolve("000000020000000000000001")).exists();
-    });
-  }
-
-  /** Nothing else waits for the archive, so only restore_command tells a refusal from an outage. */
-  @Test
-  default void a_former_primary_keeps_a_partial_segment_until_the_archive_returns_one() {
-    at(place -> {
-      Cluster.primaryOfTwo(place).kill();
-      RealNode two = (RealNode) place.two();
-      Path archive = Files.createDirectory(archiveOf(two));
-      Path asked = archive.resolve("asked");
-      String restore = "echo %f >>DIR/asked; cp DIR/%f %p".replace("DIR", archive.toString());
-      restart(two, Settings.archiving(place.settings(), "false", restore));
-      two.postgres().promote(2);
-      two.kill();
-      place.three().postgres().promote(3);
-      place.three().postgres().checkpoint();
-      Path saved = two.data().resolveSibling("two.unarchived");
-
-      two.postgres().rewind(place.three().upstream());
-      two.postgres().startAsReplica(Optional.of(place.three().upstream()), LIMIT);
-
-      place.until(() -> contentOf(asked.toFile()).lines().filter(PARTIAL::equals).count() >= 2);
-      assertThat(saved.resolve("pg_wal").resolve(PARTIAL)).exists();
-      Files.writeString(archive.resolve(PARTIAL), "other");
-      place.until(() -> Files.notExists(saved));
     });
   }
 

@@ -91,9 +91,8 @@ public final class HistoryArchiving {
         hasPartial = archive.isPartialQueued();
         if (hasPartial
             && !folder.isHistoryQueued(term.timeline())
-            && ++partialWaits > PAUSES_FOR_PARTIAL
-            && isCurrent(term)) {
-          archive.dequeuePartial(() -> isCurrent(term));
+            && ++partialWaits > PAUSES_FOR_PARTIAL) {
+          archive.dequeuePartial();
         }
         closeGaps(term, open);
       } catch (IOException | PortFailure e) {

@@ -1,7 +1,6 @@
 package dev.ordeal.agent.postgres.control;
 
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** The port to the history files in the WAL archive, through the user's commands. */
 public interface WalArchive {
@@ -20,13 +19,8 @@ public interface WalArchive {
   /** Whether the partial segment of a promotion waits for the archiver. */
   boolean isPartialQueued();
 
-  /**
-   * Takes that segment out of the queue if it holds up a complete one. It stays there while the
-   * archive takes nothing.
-   *
-   * @param isPrimary asked between the commands: a rewind leaves incomplete segments in the queue
-   */
-  void dequeuePartial(BooleanSupplier isPrimary);
+  /** Takes that segment out of the queue, and keeps a copy until the archive has it. */
+  void dequeuePartial();
 
   /** A text that changes whenever the server archives a segment. */
   String lastSegment();

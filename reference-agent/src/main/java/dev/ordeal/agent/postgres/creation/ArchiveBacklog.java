@@ -4,15 +4,18 @@ import dev.ordeal.agent.cycle.PortFailure;
 import dev.ordeal.agent.policy.model.Server;
 import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.control.WalArchive;
 import dev.ordeal.agent.postgres.process.FileFailure;
 import dev.ordeal.agent.postgres.process.PostgresTool;
 import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.ArchiveCommand;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
 import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
+import dev.ordeal.agent.postgres.storage.WalSegmentName;
 import dev.ordeal.world.Moment;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -41,7 +44,6 @@ final class ArchiveBacklog {
   private final ServerComponents parts;
   private final UnarchivedSegments waiting;
   private final UnarchivedSegments saved;
-  private final Refusals refusals = new Refusals();
   private final AtomicBoolean saving = new AtomicBoolean();
   private final AtomicBoolean archiving = new AtomicBoolean();
 
@@ -54,7 +56,11 @@ final class ArchiveBacklog {
     this.parts = parts;
     Path data = directory.path().toAbsolutePath();
     this.waiting = new UnarchivedSegments(data);
-    this.saved = UnarchivedSegments.savedBeside(data);
+    this.saved = new UnarchivedSegments(data.resolveSibling(data.getFileName() + ".unarchived"));
+  }
+
+  WalArchive archive() {
+    return new LocalWalArchive(settings, parts.configuration(), this::savePartialsOfPrimary);
   }
 
   /**
@@ -67,22 +73,40 @@ final class ArchiveBacklog {
     if (source.isPresent()) {
       saveUnless(List.of("off", "always"), source);
     }
-    savePartials();
-  }
-
-  /** With {@code archive_mode=always}, one that the archive refuses would block the archiver. */
-  private synchronized void savePartials() {
     try {
-      for (String name : waiting.names()) {
-        if (UnarchivedSegments.isPartial(name)
-            && parameter("archive_mode").equals(Optional.of("always"))) {
-          waiting.handOver(name, saved);
-          resume();
-        }
+      if (waiting.names().stream().anyMatch(UnarchivedSegments::isPartial)
+          && parameter("archive_mode").equals(Optional.of("always"))) {
+        savePartials();
       }
     } catch (IOException e) {
       LOG.warn("could not save a partial WAL segment: {}", e.toString());
     }
+  }
+
+  private synchronized void savePartialsOfPrimary() {
+    try {
+      // A rewind may have begun since the caller looked.
+      if (parts.postmaster().isAlive()) {
+        savePartials();
+      }
+    } catch (IOException e) {
+      throw FileFailure.of("save a partial WAL segment", e);
+    }
+  }
+
+  /** One that the archive refuses would block the archiver. */
+  private synchronized void savePartials() throws IOException {
+    for (String name : waiting.names()) {
+      if (UnarchivedSegments.isPartial(name)) {
+        try {
+          waiting.handOver(name, saved);
+        } catch (NoSuchFileException _) {
+          // The archiver was first.
+          saved.release(name);
+        }
+      }
+    }
+    resume();
   }
 
   /** Whether a running standby may get an upstream; if not, saves its WAL in the background. */
@@ -181,10 +205,8 @@ final class ArchiveBacklog {
         }
         try {
           ArchiveCommand.run(command, directory.path(), Path.of("pg_wal", name), limit);
-          refusals.taken(name);
           waiting.markDone(name);
         } catch (PortFailure e) {
-          refusals.failed(name);
           if (!UnarchivedSegments.mayBeRefused(name)) {
             throw e;
           }
@@ -217,60 +239,66 @@ final class ArchiveBacklog {
 
   private void archiveSaved() {
     try {
-      String command = command();
-      int failures = 0;
-      for (String name : saved.names()) {
-        if (!archiveSaved(command, name)
-            && !UnarchivedSegments.mayBeRefused(name)
-            && ++failures == FAILURES_PER_ROUND) {
-          return;
-        }
+      // Before the attempts, so that a file gets one after the archive was seen to work.
+      int lastTimeline = waiting.lastDone().map(WalSegmentName::timeline).orElse(0);
+      try {
+        tryEachSaved(command());
+      } finally {
+        giveUpRefused(lastTimeline);
       }
-      giveUpRefused();
     } catch (IOException | PortFailure e) {
       LOG.warn("could not archive the WAL in {}: {}", saved.data(), e.getMessage());
     }
   }
 
-  /**
-   * A later primary adds the history files that the archive lacks. Nobody else has a partial
-   * segment, so that is kept until the archive is known to have one with its name.
-   */
-  private void giveUpRefused() throws IOException {
-    List<String> names = saved.names();
-    if (!names.stream().allMatch(UnarchivedSegments::mayBeRefused)) {
-      return;
-    }
-    var archive = new LocalWalArchive(settings, parts.configuration());
-    for (String name : names) {
-      if (UnarchivedSegments.isHistory(name) || refusals.isRefused(name) || archive.has(name)) {
-        release(name);
-        LOG.info("leaving {} to another primary", name);
+  private void tryEachSaved(String command) throws IOException {
+    int failures = 0;
+    for (String name : saved.names()) {
+      if (!archiveSaved(command, name)
+          && !UnarchivedSegments.mayBeRefused(name)
+          && ++failures == FAILURES_PER_ROUND) {
+        return;
       }
     }
   }
 
-  private synchronized void release(String name) throws IOException {
-    saved.release(name);
-    refusals.forget(name);
+  /**
+   * A later primary adds the history files that the archive lacks. The WAL of a partial segment is
+   * also in the first segment of the next timeline, so it is kept only until that is archived, or
+   * until this node follows a primary that archives it.
+   *
+   * @param lastTimeline of the last segment that this node need not archive any more
+   */
+  private synchronized void giveUpRefused(int lastTimeline) throws IOException {
+    List<String> names = saved.names();
+    if (!names.stream().allMatch(UnarchivedSegments::mayBeRefused)) {
+      return;
+    }
+    boolean follows = directory.hasStandbySignal() && parts.configuration().upstream().isPresent();
+    for (String name : names) {
+      if (UnarchivedSegments.isHistory(name)
+          || follows
+          || WalSegmentName.timeline(name) < lastTimeline) {
+        saved.release(name);
+        LOG.info("giving up {}, whose content reaches the archive in another file", name);
+      }
+    }
   }
 
   private boolean archiveSaved(String command, String name) throws IOException {
     try {
       ArchiveCommand.run(command, directory.path(), saved.file(name), ArchiveCommand.LIMIT);
     } catch (PortFailure e) {
-      refusals.failed(name);
       LOG.warn(
-          "could not archive {}: {}; {}",
+          "could not archive {}: {}{}",
           saved.file(name),
           e.getMessage(),
-          UnarchivedSegments.isPartial(name)
-              ? "delete this file if the archive has one with its name"
-              : "point-in-time recovery needs this file");
+          UnarchivedSegments.isPartial(name) ? "" : "; point-in-time recovery needs this file");
       return false;
     }
-    refusals.taken(name);
-    release(name);
+    synchronized (this) {
+      saved.release(name);
+    }
     LOG.info("archived {}", saved.file(name));
     return true;
   }

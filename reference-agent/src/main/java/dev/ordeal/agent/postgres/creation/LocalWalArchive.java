@@ -10,20 +10,18 @@ import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Runs {@code archive_command} and {@code restore_command} on this machine. */
-public record LocalWalArchive(ServerSettings settings, ServerConfiguration configuration)
+/**
+ * Runs {@code archive_command} and {@code restore_command} on this machine.
+ *
+ * @param savePartials hands the queued partial segments to the {@link ArchiveBacklog}
+ */
+record LocalWalArchive(
+    ServerSettings settings, ServerConfiguration configuration, Runnable savePartials)
     implements WalArchive {
-  private static final Logger LOG = LoggerFactory.getLogger(LocalWalArchive.class);
-
   @Override
   public boolean isUsed() {
     return !parameter("archive_mode").equals("off");
@@ -31,19 +29,6 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
 
   @Override
   public Optional<String> history(int timeline) {
-    return restore(name(timeline), file -> Files.readString(file, StandardCharsets.ISO_8859_1));
-  }
-
-  /** Whether {@code restore_command} returns that file. */
-  boolean has(String name) {
-    return restore(name, Files::size).isPresent();
-  }
-
-  private interface Reading<T> {
-    T of(Path file) throws IOException;
-  }
-
-  private <T> Optional<T> restore(String name, Reading<T> reading) {
     // The files of a primary do not have this parameter.
     String command =
         configuration
@@ -55,12 +40,13 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
       return Optional.empty();
     }
     // A command of an aborted promotion may still run, for another timeline.
-    Path restored = Path.of("pg_wal", ".ordeal-restored-" + name);
+    Path restored = Path.of("pg_wal", ".ordeal-history-" + timeline);
     Path file = data().resolve(restored);
     try {
       try {
-        return ArchiveCommand.succeeds(command, data(), restored, name) && Files.exists(file)
-            ? Optional.of(reading.of(file))
+        return ArchiveCommand.succeeds(command, data(), restored, name(timeline))
+                && Files.exists(file)
+            ? Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1))
             : Optional.empty();
       } finally {
         Files.deleteIfExists(file);
@@ -93,64 +79,25 @@ public record LocalWalArchive(ServerSettings settings, ServerConfiguration confi
 
   @Override
   public boolean isPartialQueued() {
-    return !partials().isEmpty();
-  }
-
-  @Override
-  public void dequeuePartial(BooleanSupplier isPrimary) {
-    var waiting = new UnarchivedSegments(data());
-    try {
-      if (waiting.names().stream().allMatch(UnarchivedSegments::mayBeRefused)) {
-        return;
-      }
-      for (String name : partials()) {
-        if (hasLibrary()) {
-          setAside(waiting, name);
-        } else if (add(name)) {
-          waiting.markDone(name);
-        } else if (isPrimary.getAsBoolean() && addSegment() && isPrimary.getAsBoolean()) {
-          if (!add(name)) {
-            LOG.info("assuming that the archive has {} from an earlier promotion", name);
-          }
-          waiting.markDone(name);
-        }
-      }
-    } catch (NoSuchFileException _) {
-      // The archiver was first.
-    } catch (IOException e) {
-      throw FileFailure.of("update the archive status", e);
-    }
-  }
-
-  private void setAside(UnarchivedSegments waiting, String name) throws IOException {
-    UnarchivedSegments saved = UnarchivedSegments.savedBeside(data());
-    try {
-      waiting.handOver(name, saved);
-      LOG.warn("archive_library has not taken {}; archive or delete it", saved.file(name));
-    } catch (NoSuchFileException _) {
-      // The archiver was first.
-      saved.release(name);
-    }
-  }
-
-  private List<String> partials() {
     try {
       return new UnarchivedSegments(data())
-          .names().stream().filter(UnarchivedSegments::isPartial).toList();
+          .names().stream().anyMatch(UnarchivedSegments::isPartial);
     } catch (IOException e) {
       throw FileFailure.of("read the archive status", e);
     }
   }
 
-  private boolean add(String name) {
-    String command = parameter("archive_command");
-    return !command.isEmpty()
-        && !hasLibrary()
-        && ArchiveCommand.succeeds(command, data(), Path.of("pg_wal", name), name);
+  @Override
+  public void dequeuePartial() {
+    savePartials.run();
   }
 
-  private boolean hasLibrary() {
-    return !ParameterInFiles.read(settings, configuration, "archive_library").orElse("").isEmpty();
+  private boolean add(String name) {
+    String command = parameter("archive_command");
+    Optional<String> library = ParameterInFiles.read(settings, configuration, "archive_library");
+    return !command.isEmpty()
+        && library.orElse("").isEmpty()
+        && ArchiveCommand.succeeds(command, data(), Path.of("pg_wal", name), name);
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.ordeal.agent.policy.model.Upstream;
 import dev.ordeal.agent.policy.replication.RemotePrimary;
 import dev.ordeal.agent.postgres.configuration.ServerConfiguration;
 import dev.ordeal.agent.postgres.control.ServerComponents;
+import dev.ordeal.agent.postgres.control.WalArchive;
 import dev.ordeal.agent.postgres.process.InstalledServer;
 import dev.ordeal.agent.postgres.process.PostgresTool;
 import dev.ordeal.agent.postgres.process.ServerSettings;
@@ -74,6 +75,10 @@ public final class ReplicaCreation {
 
   public boolean isSafeToFollow(Upstream source) {
     return backlog.isSafeToFollow(source);
+  }
+
+  public WalArchive archive() {
+    return backlog.archive();
   }
 
   /** Continues what a previous agent has left. */

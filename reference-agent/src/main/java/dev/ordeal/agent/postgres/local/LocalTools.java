@@ -8,7 +8,6 @@ import dev.ordeal.agent.postgres.control.ServerOperations;
 import dev.ordeal.agent.postgres.control.ServerTools;
 import dev.ordeal.agent.postgres.control.WalArchive;
 import dev.ordeal.agent.postgres.creation.BootstrapProcedure;
-import dev.ordeal.agent.postgres.creation.LocalWalArchive;
 import dev.ordeal.agent.postgres.creation.ReplicaCreation;
 import dev.ordeal.agent.postgres.creation.ServerInstallation;
 import dev.ordeal.agent.postgres.slots.LogicalSlotAccess;
@@ -105,7 +104,7 @@ final class LocalTools implements ServerTools {
 
   @Override
   public WalArchive archive() {
-    return new LocalWalArchive(installation.settings(), parts.configuration());
+    return replicas.archive();
   }
 
   private String archiveCommand() {

@@ -27,12 +27,6 @@ public record UnarchivedSegments(Path data) {
   /** Offset of {@code xlp_pageaddr} in a page header. */
   private static final int PAGE_ADDRESS_AT = 8;
 
-  /** The folder {@code DATA_DIR.unarchived}, in which files wait that PostgreSQL would remove. */
-  public static UnarchivedSegments savedBeside(Path data) {
-    Path absolute = data.toAbsolutePath();
-    return new UnarchivedSegments(absolute.resolveSibling(absolute.getFileName() + ".unarchived"));
-  }
-
   /** Whether any is left; also true if the folder cannot be read. */
   public boolean isAny() {
     try {

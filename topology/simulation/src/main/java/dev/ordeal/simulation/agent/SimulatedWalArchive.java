@@ -5,7 +5,6 @@ import dev.ordeal.agent.postgres.control.WalArchive;
 import dev.ordeal.environment.WalChain;
 import dev.ordeal.simulation.postgres.SimulatedServer;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** The archive commands that the agent of a simulated node runs. */
 record SimulatedWalArchive(SimulatedServer server, ServerComponents parts) implements WalArchive {
@@ -45,7 +44,7 @@ record SimulatedWalArchive(SimulatedServer server, ServerComponents parts) imple
   }
 
   @Override
-  public void dequeuePartial(BooleanSupplier isPrimary) {}
+  public void dequeuePartial() {}
 
   @Override
   public boolean addHistory(int timeline) {
