@@ -99,7 +99,10 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
                       + " within "
                       + DurationText.of(within)
                       + " of the fault");
-      List<AlertSpan> relevant = name.isPresent() && caused.isEmpty() ? earlier : caused;
+      List<AlertSpan> relevant =
+          name.isPresent() && caused.isEmpty()
+              ? earlier.stream().filter(each -> each.includes(dueNs)).toList()
+              : caused;
       findings.violation(missed + cause(run, name, relevant), List.of(), faultNs, dueNs);
     }
     return first;
@@ -145,6 +148,9 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
                                 .formatted(rule.name(), metric)))
                 .stream())
         .findFirst()
-        .orElse(caused.isEmpty() && name.isPresent() ? ": its expression never had a result" : "");
+        .orElse(
+            caused.isEmpty() && name.isPresent()
+                ? ": the fault did not make its expression true"
+                : "");
   }
 }

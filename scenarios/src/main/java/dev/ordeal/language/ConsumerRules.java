@@ -12,10 +12,8 @@ import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Suggestion;
 import dev.ordeal.yaml.Values;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Checks that the workload's consumer has a slot that it can read. */
 final class ConsumerRules {
@@ -34,8 +32,8 @@ final class ConsumerRules {
     }
     Position place = workload.get().keyOf(ScenarioForm.CONSUMER);
     var consumer = workload.get().need(ScenarioForm.CONSUMER);
-    JsonNode settings = JsonMapper.shared().valueToTree(DynamicConfiguration.of(plan, Map.of()));
-    JsonNode slot = settings.path("slots").path(consumer.slot());
+    JsonNode slots = DynamicConfiguration.slots(plan);
+    JsonNode slot = slots.path(consumer.slot());
     if (consumer.createsFailoverSlot()) {
       failoverSlot(place, plan, problems);
     }
@@ -51,18 +49,17 @@ final class ConsumerRules {
         problems.add(
             place,
             "there is no slot `" + consumer.slot() + "`",
-            Suggestion.nearest(consumer.slot(), settings.path("slots").propertyNames())
+            Suggestion.nearest(consumer.slot(), slots.propertyNames())
                 .map("did you mean `%s`?"::formatted)
                 .orElse("declare it under `agent.configuration.slots` in the environment"));
-      } else if (!isLogical(plan, settings) && !mayProvide(steps, "wal_level")) {
+      } else if (!isLogical(plan) && !mayProvide(steps, "wal_level")) {
         problems.add(place, "a logical slot needs `wal_level: logical`", SET_PARAMETER);
       }
     }
   }
 
-  private static boolean isLogical(EnvironmentPlan plan, JsonNode settings) {
-    return "logical".equalsIgnoreCase(plan.parameters().get("wal_level"))
-        || "logical".equalsIgnoreCase(settings.at("/postgresql/parameters/wal_level").asString(""));
+  private static boolean isLogical(EnvironmentPlan plan) {
+    return "logical".equalsIgnoreCase(plan.parameters().get("wal_level"));
   }
 
   /** Whether a step that changes the settings, or runs a command, mentions {@code word}. */
@@ -85,7 +82,7 @@ final class ConsumerRules {
           place,
           "PostgreSQL %d has no failover slots".formatted(major),
           "use version %d or later, or a permanent slot".formatted(FIRST_WITH_FAILOVER_SLOTS));
-    } else if (!"logical".equalsIgnoreCase(plan.parameters().get("wal_level"))) {
+    } else if (!isLogical(plan)) {
       problems.add(place, "a failover slot needs `wal_level: logical`", SET_PARAMETER);
     }
   }

@@ -67,25 +67,26 @@ class SurvivalWordsTest {
       delimiter = '|',
       textBlock =
           """
-          feed | shop | logical | the consumer cannot read the slot `feed`
-          fead | ordeal | logical | there is no slot `fead`; did you mean `feed`?
-          other | ordeal | logical | there is no slot `other`; declare it
-          feed | ordeal | replica | a logical slot needs `wal_level: logical`
+          slots | feed | shop | logical | the consumer cannot read the slot `feed`
+          slots | fead | ordeal | logical | there is no slot `fead`; did you mean `feed`?
+          permanent_slots | fead | ordeal | logical | there is no slot `fead`; did you mean `feed`?
+          slots | other | ordeal | logical | there is no slot `other`; declare it
+          slots | feed | ordeal | replica | a logical slot needs `wal_level: logical`
           """)
   void a_slot_that_the_consumer_cannot_read_is_refused(
-      String slot, String database, String level, String message) throws IOException {
+      String key, String slot, String database, String level, String message) throws IOException {
     String text =
         """
         scenario: s
         environment:
           based-on: three-nodes
-          agent: { configuration: { slots: { feed: { type: logical, database: %s, plugin: pgoutput } } } }
+          agent: { configuration: { %s: { feed: { type: logical, database: %s, plugin: pgoutput } } } }
           postgresql: { parameters: { wal_level: %s } }
         workload: { writes: 50/s, consumer: { slot: %s } }
         steps: [kill: leader]
         promises: { changes-delivered: {} }
         """
-            .formatted(database, level, slot);
+            .formatted(key, database, level, slot);
 
     assertThat(ScenarioReader.read(Files.writeString(folder.resolve("s.yaml"), text), problems))
         .isEmpty();

@@ -112,7 +112,13 @@ public final class ClusterSettings {
     List<UserFile> shown = UserFile.ofKind(subject.files(), UserFile.Kind.DYNAMIC);
     return (shown.isEmpty() ? nodes() : shown)
         .stream()
-            .flatMap(file -> file.patroni().map(each -> file.json(each.pathOf("slots"))).stream())
+            .flatMap(file ->
+                file.patroni().stream()
+                    .flatMap(each ->
+                        DynamicConfiguration.SLOT_KEYS.stream()
+                            .map(key -> file.json(each.pathOf(key)))
+                            .filter(slots -> !slots.isEmpty())
+                            .limit(1)))
             .flatMap(JsonNode::valueStream)
             .toList();
   }

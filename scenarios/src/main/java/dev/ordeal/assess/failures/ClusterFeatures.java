@@ -6,7 +6,6 @@ import dev.ordeal.promises.Capability;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -49,7 +48,10 @@ public record ClusterFeatures(
           Optional.of("the files show no WAL archive")
               .filter(_ -> archive.isEmpty() && !plan.offers(Capability.RESTORE));
       case CHANGE_STREAM ->
-          Optional.of("the files show no permanent logical slot").filter(_ -> slot().isEmpty());
+          slot().isEmpty()
+              ? Optional.of("the files show no permanent logical slot")
+              : Optional.of("the files do not set `wal_level: logical`")
+                  .filter(_ -> !"logical".equalsIgnoreCase(plan.parameters().get("wal_level")));
       case ALERTS -> Optional.of("it needs --alerts").filter(_ -> alerts.isEmpty());
       default -> Optional.empty();
     };
@@ -57,9 +59,7 @@ public record ClusterFeatures(
 
   /** The first permanent slot of the workload's database. */
   private Optional<String> slot() {
-    JsonNode settings = JsonMapper.shared().valueToTree(DynamicConfiguration.of(plan, Map.of()));
-    return settings
-        .path("slots")
+    return DynamicConfiguration.slots(plan)
         .propertyStream()
         .filter(slot -> slot.getValue().path("database").asString("").equals("ordeal"))
         .map(Map.Entry::getKey)

@@ -58,6 +58,7 @@ class FailureScenariosTest {
                     """
                     nodes: 3
                     pooler: { in-front: on }
+                    postgresql: { parameters: { wal_level: logical } }
                     agent: { configuration: { slots: { feed: { type: logical, database: ordeal, plugin: pgoutput } } } }
                     """),
                 problems)

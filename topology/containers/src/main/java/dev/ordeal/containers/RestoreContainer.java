@@ -24,6 +24,10 @@ record RestoreContainer(
     implements ArchiveBackups.FreshNode {
   private static final NodeName NAME = new NodeName("ordeal-restore");
   private static final int HOST = 8;
+
+  /** Less than {@link Command#MOST_OUTPUT}, which would cut off the end. */
+  private static final int LOG_BYTES = 16_000;
+
   private static final Duration LOG_LIMIT = Duration.ofSeconds(10);
 
   static RestoreContainer start(
@@ -67,7 +71,7 @@ record RestoreContainer(
   @Override
   public void close() {
     try {
-      Command.Result log = run("tail -c " + Command.MOST_OUTPUT + " /tmp/restored.log", LOG_LIMIT);
+      Command.Result log = run("tail -c " + LOG_BYTES + " /tmp/restored.log", LOG_LIMIT);
       // There is none if the backup could not be copied.
       if (log.status().equals(Optional.of(0))) {
         logs.add(log.output());

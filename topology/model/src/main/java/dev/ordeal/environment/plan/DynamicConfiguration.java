@@ -2,13 +2,30 @@ package dev.ordeal.environment.plan;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Patroni's dynamic configuration for a plan: the key {@code config} in the store. */
 public final class DynamicConfiguration {
+  /** Patroni takes the permanent slots from the first of these keys that has any. */
+  public static final List<String> SLOT_KEYS =
+      List.of("permanent_replication_slots", "permanent_slots", "slots");
+
   private DynamicConfiguration() {}
+
+  /** The permanent slots by name. */
+  public static JsonNode slots(EnvironmentPlan plan) {
+    JsonNode all = JsonMapper.shared().valueToTree(of(plan, Map.of()));
+    return SLOT_KEYS.stream()
+        .map(all::path)
+        .filter(slots -> !slots.isEmpty())
+        .findFirst()
+        .orElse(all.path("slots"));
+  }
 
   /**
    * As nested maps of scalars, ready for JSON or YAML.
