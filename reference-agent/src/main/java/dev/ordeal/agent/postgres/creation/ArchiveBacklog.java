@@ -11,7 +11,6 @@ import dev.ordeal.agent.postgres.process.ServerSettings;
 import dev.ordeal.agent.postgres.storage.ArchiveCommand;
 import dev.ordeal.agent.postgres.storage.DataDirectory;
 import dev.ordeal.agent.postgres.storage.UnarchivedSegments;
-import dev.ordeal.agent.postgres.storage.WalSegmentName;
 import dev.ordeal.world.Moment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -240,7 +239,7 @@ final class ArchiveBacklog {
   private void archiveSaved() {
     try {
       // Before the attempts, so that a file gets one after the archive was seen to work.
-      int lastTimeline = waiting.lastDone().map(WalSegmentName::timeline).orElse(0);
+      int lastTimeline = waiting.lastDone().map(UnarchivedSegments::timeline).orElse(0);
       try {
         tryEachSaved(command());
       } finally {
@@ -278,7 +277,7 @@ final class ArchiveBacklog {
     for (String name : names) {
       if (UnarchivedSegments.isHistory(name)
           || follows
-          || WalSegmentName.timeline(name) < lastTimeline) {
+          || UnarchivedSegments.timeline(name) < lastTimeline) {
         saved.release(name);
         LOG.info("giving up {}, whose content reaches the archive in another file", name);
       }

@@ -79,6 +79,10 @@ public record UnarchivedSegments(Path data) {
     }
   }
 
+  public static int timeline(String name) {
+    return WalSegmentName.timeline(name);
+  }
+
   public static boolean isHistory(String name) {
     return name.matches(WalSegmentName.HISTORY_PATTERN);
   }
