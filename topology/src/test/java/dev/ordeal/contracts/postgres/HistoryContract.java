@@ -83,6 +83,24 @@ interface HistoryContract extends ServerFixture {
     });
   }
 
+  @Test
+  default void a_refused_partial_segment_that_cannot_be_saved_does_not_hold_up_the_archiver() {
+    at(place -> {
+      Cluster.primaryOfTwo(place).kill();
+      RealNode three = (RealNode) place.three();
+      Path archive = Files.createDirectory(archiveOf(three));
+      Files.writeString(archive.resolve(PARTIAL), "other");
+      restart(three, strictlyArchiving(place, archive));
+      three.postgres().promote(3);
+      Files.createFile(three.data().resolveSibling("three.unarchived"));
+
+      three.postgres().inspect();
+
+      three.run("SELECT pg_switch_wal()");
+      place.until(() -> isArchivedAfterWaking(three, archive.resolve("000000030000000000000001")));
+    });
+  }
+
   /** The archive takes the history files, and is then down for longer than the agent waits. */
   @Test
   default void a_partial_segment_outlasts_an_outage_of_the_archive() {

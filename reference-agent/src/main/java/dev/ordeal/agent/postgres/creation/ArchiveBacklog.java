@@ -102,6 +102,12 @@ final class ArchiveBacklog {
         } catch (NoSuchFileException _) {
           // The archiver was first.
           saved.release(name);
+        } catch (IOException e) {
+          LOG.warn("giving up {}, which recovery does not read: {}", name, e.toString());
+          waiting.markDone(name);
+          if (Files.isDirectory(saved.data())) {
+            saved.release(name);
+          }
         }
       }
     }
@@ -171,6 +177,7 @@ final class ArchiveBacklog {
       waiting.skipPlaceholders();
       Path parent = saved.data().resolveSibling(".");
       archiveInPlace(waiting.fitInto(parent) ? DELAY_OF_REJOIN : ArchiveCommand.LIMIT);
+      savePartials();
       if (waiting.isAny() && !waiting.fitInto(parent)) {
         throw new IOException("not enough free space for " + saved.data());
       }
@@ -240,10 +247,12 @@ final class ArchiveBacklog {
     try {
       // Before the attempts, so that a file gets one after the archive was seen to work.
       int lastTimeline = waiting.lastDone().map(UnarchivedSegments::timeline).orElse(0);
+      boolean hasTried = false;
       try {
         tryEachSaved(command());
+        hasTried = true;
       } finally {
-        giveUpRefused(lastTimeline);
+        giveUpRefused(hasTried, lastTimeline);
       }
     } catch (IOException | PortFailure e) {
       LOG.warn("could not archive the WAL in {}: {}", saved.data(), e.getMessage());
@@ -266,20 +275,22 @@ final class ArchiveBacklog {
    * also in the first segment of the next timeline, so it is kept only until that is archived, or
    * until this node follows a primary that archives it.
    *
+   * @param hasTried false without an {@code archive_command}, which a later primary lacks too
    * @param lastTimeline of the last segment that this node need not archive any more
    */
-  private synchronized void giveUpRefused(int lastTimeline) throws IOException {
+  private synchronized void giveUpRefused(boolean hasTried, int lastTimeline) throws IOException {
     List<String> names = saved.names();
     if (!names.stream().allMatch(UnarchivedSegments::mayBeRefused)) {
       return;
     }
     boolean follows = directory.hasStandbySignal() && parts.configuration().upstream().isPresent();
+    boolean isOff = parameter("archive_mode").equals(Optional.of("off"));
     for (String name : names) {
       if (UnarchivedSegments.isHistory(name)
-          || follows
-          || UnarchivedSegments.timeline(name) < lastTimeline) {
+          ? hasTried
+          : follows || isOff || UnarchivedSegments.timeline(name) < lastTimeline) {
         saved.release(name);
-        LOG.info("giving up {}, whose content reaches the archive in another file", name);
+        LOG.info("giving up {}, which a restore does not need from this node", name);
       }
     }
   }
