@@ -103,7 +103,8 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
           name.isPresent() && caused.isEmpty()
               ? earlier.stream().filter(each -> each.includes(dueNs)).toList()
               : caused;
-      findings.violation(missed + cause(run, name, relevant), List.of(), faultNs, dueNs);
+      Optional<String> subject = name.or(() -> first.map(AlertSpan::name));
+      findings.violation(missed + cause(run, subject, relevant), List.of(), faultNs, dueNs);
     }
     return first;
   }

@@ -84,6 +84,18 @@ class AlertPromisesTest {
   }
 
   @Test
+  void a_late_alert_is_not_explained_by_another_rule() {
+    readUntil(50);
+    rule(600);
+    alert(12, State.PENDING);
+    run.add(new Event.AlertRuleRead(50 * SECOND, "Late", 0, Optional.empty(), List.of()));
+    run.add(new Event.AlertChanged(25 * SECOND, "Late", "", State.FIRING));
+
+    assertThat(new AlertFires(List.of(), TEN).judge(run.build()).words())
+        .isEqualTo("Late fired 15 s after the fault.");
+  }
+
+  @Test
   void an_alert_that_stays_breaks_its_resolution() {
     readUntil(50);
     alert(12, State.FIRING);
