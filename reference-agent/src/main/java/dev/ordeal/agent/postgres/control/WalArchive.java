@@ -19,7 +19,7 @@ public interface WalArchive {
   /** Whether the partial segment of a promotion waits for the archiver. */
   boolean isPartialQueued();
 
-  /** Takes that segment out of the queue, and keeps a copy until the archive has it. */
+  /** Takes that segment out of the queue, and keeps a copy for further attempts. */
   void dequeuePartial();
 
   /** A text that changes whenever the server archives a segment. */
