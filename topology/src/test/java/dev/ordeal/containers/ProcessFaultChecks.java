@@ -23,12 +23,15 @@ import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.names.NodeName;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Faults of processes and containers; each test leaves a steady environment. */
 abstract class ProcessFaultChecks {
@@ -99,6 +102,22 @@ abstract class ProcessFaultChecks {
 
     assertThat(fault.inForce()).isFalse();
     await("the exit of the WAL receiver").atMost(Started.LIMIT).until(() -> !processes.runs(child));
+  }
+
+  @Test
+  void no_child_of_a_killed_server_exits_by_itself(@TempDir Path folder) throws Exception {
+    NodeName node = started.replica();
+    Instant before = Instant.now();
+
+    started.applyAndCheck(new Kill(new Component.Server(node)));
+    started.awaitSteady();
+
+    Path log = folder.resolve("node.log");
+    started.member(node).saveLog(before, log);
+    assertThat(log)
+        .content()
+        .contains("database system was interrupted")
+        .doesNotContain("unexpected postmaster exit");
   }
 
   @Test

@@ -3,7 +3,8 @@ package dev.ordeal.containers.faults;
 /**
  * Signals a postmaster and its children. The postmaster is stopped before the children are listed:
  * it then forks no more, and they are not reparented yet. A child that survived SIGKILL could wait
- * forever for a lock of a killed process.
+ * forever for a lock of a killed process. The postmaster comes last, since its children would
+ * otherwise notice its end and exit in good order.
  */
 public final class ServerSignal {
   private static final String SCRIPT =
@@ -13,10 +14,10 @@ public final class ServerSignal {
       for file in /proc/[0-9]*/stat; do
         read -r pid _ _ parent _ 2>/dev/null <"$file" && [[ $parent == "$2" ]] && children+=("$pid")
       done
-      kill -"$1" "$2" || exit
       for pid in "${children[@]}"; do
         kill -"$1" "$pid" || [[ ! -e /proc/$pid ]] || exit
       done
+      kill -"$1" "$2"
       """;
 
   private ServerSignal() {}
