@@ -25,7 +25,7 @@ public record ReplicaReadsNeverGoBack() implements Check {
     return "never";
   }
 
-  private static final long LEAST_READS = 10;
+  public static final long LEAST_READS = 10;
 
   private record Reader(String session, String writer) {}
 

@@ -21,6 +21,7 @@ record RunContext(
     RunInterruption interruption,
     LeaderHistory leaders,
     WriteAcknowledgements acknowledgements,
+    AnsweredOperations answered,
     SensorReadiness sensorReadiness,
     RecoverySigns recoverySigns,
     StandbyLag standbyLag) {
@@ -44,11 +45,13 @@ record RunContext(
     var masking = new Masking(environment, secrets);
     var leaders = new LeaderHistory();
     var acknowledgements = new WriteAcknowledgements();
+    var answered = new AnsweredOperations();
     var sensorReadiness = new SensorReadiness();
     var recoverySigns = new RecoverySigns();
     var standbyLag = new StandbyLag();
     var all = new ArrayList<Consumer<Event>>(listeners);
-    all.addAll(List.of(acknowledgements, sensorReadiness, leaders, recoverySigns, standbyLag));
+    all.addAll(
+        List.of(acknowledgements, answered, sensorReadiness, leaders, recoverySigns, standbyLag));
     return new RunContext(
         world,
         environment,
@@ -57,6 +60,7 @@ record RunContext(
         new RunInterruption(world),
         leaders,
         acknowledgements,
+        answered,
         sensorReadiness,
         recoverySigns,
         standbyLag);

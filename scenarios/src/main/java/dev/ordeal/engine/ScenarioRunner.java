@@ -47,14 +47,6 @@ final class ScenarioRunner {
   private static final Duration LEADER_POLL_LIMIT = Duration.ofSeconds(5);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** On a cluster that is warm already, clients only have to connect. */
-  private static final Duration WARM_UP_OF_WARM_CLUSTER = Duration.ofMillis(250);
-
-  /** An outage is measured only at this rate, and after ten writes. */
-  private static final double LEAST_WRITES_PER_SECOND = 10;
-
-  private static final int WARM_UP_WRITES = 15;
-
   /** `service-restored` needs a second of operations after the last failure. */
   private static final Duration SERVICE_AFTER_SETTLING = Duration.ofSeconds(2);
 
@@ -183,11 +175,12 @@ final class ScenarioRunner {
     }
     awaitSensors();
     enter(Phase.WARM_UP);
-    run.interruption()
-        .pause(
-            isClusterWarm && application.isEmpty() && scenario.workload().background().isEmpty()
-                ? restOfShortWarmUp(loadStarted)
-                : scenario.warmUp());
+    var shortWarmUp = new ShortWarmUp(run, scenario);
+    if (isClusterWarm && application.isEmpty() && scenario.workload().background().isEmpty()) {
+      shortWarmUp.await(loadStarted);
+    } else {
+      run.interruption().pause(scenario.warmUp());
+    }
     if (passesNoWrite()) {
       endWithoutSteps();
       return;
@@ -217,6 +210,7 @@ final class ScenarioRunner {
     if (hasSettled) {
       awaitIdleClients("to be served again", healedNs, scenario.settle());
       awaitService();
+      shortWarmUp.awaitEnoughOperations();
       if (scenario.promises().stream().anyMatch(EveryNodeStreamsAgain.class::isInstance)) {
         awaitReplay();
       }
@@ -313,13 +307,6 @@ final class ScenarioRunner {
               new Event.IdleClients(
                   recorder.nowNs(), idle.count(), workload.idleClientsServedSince(sinceNs)));
         });
-  }
-
-  private Duration restOfShortWarmUp(Moment loadStarted) {
-    double rate = Math.max(LEAST_WRITES_PER_SECOND, scenario.workload().writesPerSecond());
-    long millis =
-        Math.max(WARM_UP_OF_WARM_CLUSTER.toMillis(), Math.round(1000 * WARM_UP_WRITES / rate));
-    return Duration.ofMillis(millis).minus(run.world().monotonic().since(loadStarted));
   }
 
   /** Continues after the time limit: sensors that are not ready make checks inconclusive later. */
