@@ -76,6 +76,9 @@ record RestoreContainer(
       if (log.status().equals(Optional.of(0))) {
         logs.add(log.output());
       }
+    } catch (RuntimeException e) {
+      // The result of the restore does not depend on its log.
+      logs.add("could not read the log: " + e.getMessage() + "\n");
     } finally {
       containers.remove(NAME);
     }
