@@ -52,14 +52,10 @@ final class ConsumerRules {
             Suggestion.nearest(consumer.slot(), slots.propertyNames())
                 .map("did you mean `%s`?"::formatted)
                 .orElse("declare it under `agent.configuration.slots` in the environment"));
-      } else if (!isLogical(plan) && !mayProvide(steps, "wal_level")) {
+      } else if (!plan.hasLogicalWal() && !mayProvide(steps, "wal_level")) {
         problems.add(place, "a logical slot needs `wal_level: logical`", SET_PARAMETER);
       }
     }
-  }
-
-  private static boolean isLogical(EnvironmentPlan plan) {
-    return "logical".equalsIgnoreCase(plan.parameters().get("wal_level"));
   }
 
   /** Whether a step that changes the settings, or runs a command, mentions {@code word}. */
@@ -82,7 +78,7 @@ final class ConsumerRules {
           place,
           "PostgreSQL %d has no failover slots".formatted(major),
           "use version %d or later, or a permanent slot".formatted(FIRST_WITH_FAILOVER_SLOTS));
-    } else if (!isLogical(plan)) {
+    } else if (!plan.hasLogicalWal()) {
       problems.add(place, "a failover slot needs `wal_level: logical`", SET_PARAMETER);
     }
   }

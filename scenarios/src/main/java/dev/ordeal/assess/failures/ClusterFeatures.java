@@ -51,7 +51,7 @@ public record ClusterFeatures(
           slot().isEmpty()
               ? Optional.of("the files show no permanent logical slot")
               : Optional.of("the files do not set `wal_level: logical`")
-                  .filter(_ -> !"logical".equalsIgnoreCase(plan.parameters().get("wal_level")));
+                  .filter(_ -> !plan.hasLogicalWal());
       case ALERTS -> Optional.of("it needs --alerts").filter(_ -> alerts.isEmpty());
       default -> Optional.empty();
     };

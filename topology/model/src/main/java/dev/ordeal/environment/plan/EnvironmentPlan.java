@@ -82,6 +82,11 @@ public record EnvironmentPlan(
     return !parameters.getOrDefault("wal_log_hints", "on").matches("(?i)off|false|no|0");
   }
 
+  /** Whether {@code wal_level} allows logical decoding. */
+  public boolean hasLogicalWal() {
+    return "logical".equalsIgnoreCase(parameters.get("wal_level"));
+  }
+
   /** The names of the route's proxies. */
   public List<NodeName> proxyNames() {
     return route.proxies().stream().map(ProxyPlan::name).toList();
