@@ -207,7 +207,7 @@ public interface Dcs {
   /**
    * Calls {@code onChange} for every change of a key of the cluster, with the key's name below the
    * cluster's prefix; with an empty name if the watch was interrupted and changes may have been
-   * missed. {@code onChange} only puts into a mailbox.
+   * missed. Changes of member keys need not be reported. {@code onChange} only puts into a mailbox.
    */
   void watch(java.util.function.Consumer<String> onChange);
 }

@@ -262,7 +262,7 @@ final class EtcdMember implements EtcdMemberApi {
             .retryMaxAttempts(0)
             .connectTimeout(CONNECT)
             .executorService(executor)
-            .interceptor(new Deadline());
+            .interceptor(new Options());
     login.ifPresent(each -> builder.interceptors().add(each));
     if ("https".equals(endpoint.getScheme())) {
       secure(builder);
@@ -306,17 +306,21 @@ final class EtcdMember implements EtcdMemberApi {
     }
   }
 
-  /** Ends abandoned calls, except watches, which have no time limit. */
-  private static final class Deadline implements ClientInterceptor {
+  /**
+   * Ends abandoned calls, except watches, which have no time limit. Responses are handled in the
+   * network thread, since no handler blocks; that saves a wake-up for each.
+   */
+  private static final class Options implements ClientInterceptor {
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(
         MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
       boolean watch = method.getFullMethodName().equals("etcdserverpb.Watch/Watch");
+      CallOptions direct = options.withExecutor(Runnable::run);
       return next.newCall(
           method,
           watch
-              ? options
-              : options.withDeadlineAfter(LONGEST_CALL.toMillis(), TimeUnit.MILLISECONDS));
+              ? direct
+              : direct.withDeadlineAfter(LONGEST_CALL.toMillis(), TimeUnit.MILLISECONDS));
     }
   }
 }

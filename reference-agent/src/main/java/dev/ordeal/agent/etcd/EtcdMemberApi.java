@@ -31,7 +31,10 @@ public interface EtcdMemberApi extends AutoCloseable {
   /** Remaining whole seconds of a lease without renewing it, -1 if it has expired. */
   long timeToLive(long lease, Duration limit) throws MemberFailure;
 
-  /** Watches all keys below {@code prefix} from now on and resumes after interruptions. */
+  /**
+   * Watches the keys below {@code prefix} from now on and resumes after interruptions. Member keys
+   * may be left out.
+   */
   void follow(String prefix, Follower follower);
 
   @Override

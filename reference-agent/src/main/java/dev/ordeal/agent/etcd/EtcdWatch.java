@@ -1,18 +1,26 @@
 package dev.ordeal.agent.etcd;
 
+import static io.etcd.jetcd.options.OptionsUtil.prefixEndOf;
+
+import dev.ordeal.agent.store.ClusterKeys;
 import dev.ordeal.agent.store.MemberFailure;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.World;
+import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.etcd.jetcd.watch.WatchResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Watches the cluster's keys on one member. All members are watched at once, so that the failure of
  * one delays no change; the revision identifies duplicates.
+ *
+ * <p>The member keys are left out: they make up most changes, and none of them starts a cycle. That
+ * takes two watchers, for the keys before and after them.
  *
  * <p>The watch shares its client with the requests and so keeps the connection open. Otherwise, if
  * a leader's member fails, the next one needs a new connection, which takes three round trips
@@ -23,6 +31,7 @@ import java.time.Duration;
 final class EtcdWatch implements AutoCloseable {
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(300);
+  private static final int WATCHERS = 2;
 
   private final EtcdMember member;
   private final String prefix;
@@ -37,9 +46,12 @@ final class EtcdWatch implements AutoCloseable {
     this.world = world;
   }
 
-  private void deliver(SharedClient used, WatchResponse response) {
+  /**
+   * @param created how many watchers have started
+   */
+  private void deliver(SharedClient used, WatchResponse response, AtomicInteger created) {
     used.answered();
-    if (response.isCreatedNotify()) {
+    if (response.isCreatedNotify() && created.incrementAndGet() >= WATCHERS) {
       // Only now: changes from before the watch started are not reported.
       follower.interrupted();
     }
@@ -73,22 +85,33 @@ final class EtcdWatch implements AutoCloseable {
   private void followOnce(SharedClient used) {
     Watch watchClient = used.client().getWatchClient();
     Mailbox<Boolean> ended = world.mailbox();
-    WatchOption option =
-        WatchOption.builder().isPrefix(true).withRequireLeader(true).withCreateNotify(true).build();
+    var created = new AtomicInteger();
     Watch.Listener listener =
         Watch.listener(
-            response -> deliver(used, response),
+            response -> deliver(used, response, created),
             error -> {
               member.dropTokenIfRefused(error);
               ended.put(true);
             },
             () -> ended.put(true));
-    try (Watch.Watcher watcher = watchClient.watch(EtcdMember.bytes(prefix), option, listener)) {
+    ByteSequence all = EtcdMember.bytes(prefix);
+    ByteSequence members = EtcdMember.bytes(prefix + ClusterKeys.MEMBERS);
+    try (Watch.Watcher before = watchClient.watch(all, upTo(members), listener);
+        Watch.Watcher _ =
+            watchClient.watch(prefixEndOf(members), upTo(prefixEndOf(all)), listener)) {
       while (!closed && !used.isRetired() && ended.take(PROGRESS_INTERVAL).isEmpty()) {
         // Only sending reveals a dead connection.
-        watchClient.requestProgress();
+        before.requestProgress();
       }
     }
+  }
+
+  private static WatchOption upTo(ByteSequence end) {
+    return WatchOption.builder()
+        .withRange(end)
+        .withRequireLeader(true)
+        .withCreateNotify(true)
+        .build();
   }
 
   @Override

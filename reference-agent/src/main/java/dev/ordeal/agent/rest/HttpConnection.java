@@ -131,13 +131,12 @@ final class HttpConnection implements RestRequest.Body {
   }
 
   /**
-   * Sends the response in one write.
+   * The bytes of a response.
    *
    * @param more headers of every response
    * @param statusOnly whether to omit the body
    */
-  void answer(RestResponse response, Map<String, String> more, boolean statusOnly)
-      throws IOException {
+  byte[] encoded(RestResponse response, Map<String, String> more, boolean statusOnly) {
     byte[] body =
         response.body().filter(text -> !statusOnly).orElse("").getBytes(StandardCharsets.UTF_8);
     var head = new StringBuilder("HTTP/1.1 ").append(response.status()).append("\r\n");
@@ -155,8 +154,7 @@ final class HttpConnection implements RestRequest.Body {
     var all = new ByteArrayOutputStream();
     all.writeBytes(ascii(head.append("\r\n").toString()));
     all.writeBytes(body);
-    socket.getOutputStream().write(all.toByteArray());
-    socket.getOutputStream().flush();
+    return all.toByteArray();
   }
 
   private static void header(StringBuilder head, String name, String value) {

@@ -27,6 +27,10 @@ public final class RestServer {
   private static final Logger LOG = LoggerFactory.getLogger(RestServer.class);
 
   private static final int BACKLOG = 128;
+
+  /** So many bytes fit into the smallest send buffer of Linux. Health checks are shorter. */
+  private static final int NEVER_BLOCKS = 2048;
+
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);
   private static final Duration LONGEST_CLOSE = Duration.ofSeconds(5);
 
@@ -192,13 +196,17 @@ public final class RestServer {
               ? answer(head.get(), connection, socket)
               : RestResponse.error(400).written();
       if (!group.isKilled()) {
+        byte[] bytes =
+            connection.encoded(
+                response,
+                settings.headers(identity.version()),
+                head.filter(each -> each.method().equals("HEAD")).isPresent());
         Mailbox<Boolean> sent = world.mailbox();
-        group.spawn("limit a response", () -> closeUnless(sent, caller, timeouts.request()));
+        if (encryption.isPresent() || bytes.length > NEVER_BLOCKS) {
+          group.spawn("limit a response", () -> closeUnless(sent, caller, timeouts.request()));
+        }
         try {
-          connection.answer(
-              response,
-              settings.headers(identity.version()),
-              head.filter(each -> each.method().equals("HEAD")).isPresent());
+          socket.getOutputStream().write(bytes);
         } finally {
           sent.put(true);
         }

@@ -3,8 +3,10 @@ package dev.ordeal.contracts.dcs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.agent.cycle.Dcs;
+import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.Moment;
@@ -15,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A watch reports all changes, and continues after outages. */
+/** A watch reports all changes except those of member keys, and continues after outages. */
 public interface WatchContract extends StoreFixture {
   @Test
   default void a_watch_reports_each_change_once() {
@@ -26,13 +28,25 @@ public interface WatchContract extends StoreFixture {
       place.another().writeConfiguration(Map.of("ttl", 30));
       place.another().writeMember("node2", Map.of(), place.another().grantLease(LONG_LEASE).id());
       place.another().deleteInitialize("node2");
-      assertThat(awaitChanges(place, changes, 3, Duration.ofSeconds(1)))
-          .satisfies(reported -> areReported(reported, "failover", "config", "members/node2"));
+      assertThat(awaitChanges(place, changes, 2, Duration.ofSeconds(1)))
+          .satisfies(reported -> areReported(reported, "failover", "config"));
     });
   }
 
   @Test
-  default void a_watch_reports_every_key_that_ends_with_a_lease() {
+  default void a_watch_reports_keys_that_sort_before_and_after_the_members() {
+    at(place -> {
+      Mailbox<String> changes = startWatch(place);
+      Dcs other = place.another();
+      other.takeLeaderKey("node2", other.grantLease(LONG_LEASE).id(), TimelineClaim.NONE);
+      awaitChange(place, changes, "leader");
+      other.writeStatus(ClusterStatus.at(new Lsn(4711)), "node2");
+      awaitChange(place, changes, "status");
+    });
+  }
+
+  @Test
+  default void a_watch_reports_a_key_that_ends_with_the_lease_of_several() {
     at(place -> {
       Dcs other = place.another();
       LeaseId lease = other.grantLease(TIME_TO_LIVE.multipliedBy(2)).id();
@@ -43,8 +57,8 @@ public interface WatchContract extends StoreFixture {
       place.world().sleep(Duration.ofMillis(500));
       Mailbox<String> changes = startWatch(place);
       List<String> reported =
-          awaitChanges(place, changes, 3, TIME_TO_LIVE.multipliedBy(2).plus(LeaseContract.EXPIRY));
-      areReported(reported, "leader", "members/node2", "members/node3");
+          awaitChanges(place, changes, 1, TIME_TO_LIVE.multipliedBy(2).plus(LeaseContract.EXPIRY));
+      areReported(reported, "leader");
     });
   }
 
@@ -56,11 +70,14 @@ public interface WatchContract extends StoreFixture {
       place.another().useTiming(limit, limit);
       for (int i = 0; i < place.members().size(); i++) {
         NodeName away = place.members().get(i);
-        String name = "node" + i;
         place.freeze(away);
-        LeaseId lease = place.another().grantLease(LONG_LEASE).id();
-        place.another().writeMember(name, Map.of(), lease);
-        awaitChange(place, changes, "members/" + name);
+        // Another key each time, since a thawed member may report the previous one again.
+        switch (i % 3) {
+          case 0 -> place.another().writeFailover(Map.of("leader", "node" + i));
+          case 1 -> place.another().writeConfiguration(Map.of("ttl", 30 + i));
+          default -> place.another().writeInitialize("7" + i);
+        }
+        awaitChange(place, changes, List.of("failover", "config", "initialize").get(i % 3));
         place.thaw(away);
         place.awaitRejoin(away);
       }
@@ -99,18 +116,22 @@ public interface WatchContract extends StoreFixture {
     return changes;
   }
 
-  /** Waits for {@code count} changes, and briefly for any further ones. */
+  /** Waits for {@code count} changes, and briefly for any further ones; skips member keys. */
   static List<String> awaitChanges(
       Place place, Mailbox<String> changes, int count, Duration limit) {
     List<String> reported = new ArrayList<>();
     place.until(
         limit,
         () -> {
-          changes.take(Duration.ZERO).ifPresent(reported::add);
+          changes.take(Duration.ZERO).filter(WatchContract::isRequired).ifPresent(reported::add);
           return reported.size() == count;
         });
     reported.addAll(changesWithin(place, changes, Duration.ofSeconds(1)));
-    return reported;
+    return reported.stream().filter(WatchContract::isRequired).toList();
+  }
+
+  private static boolean isRequired(String key) {
+    return !key.startsWith("members/");
   }
 
   static List<String> changesWithin(Place place, Mailbox<String> changes, Duration within) {
