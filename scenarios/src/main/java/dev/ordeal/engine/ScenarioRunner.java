@@ -176,7 +176,7 @@ final class ScenarioRunner {
     awaitSensors();
     enter(Phase.WARM_UP);
     var shortWarmUp = new ShortWarmUp(run, scenario);
-    if (isClusterWarm && application.isEmpty() && scenario.workload().background().isEmpty()) {
+    if (isClusterWarm && shortWarmUp.isPossible()) {
       shortWarmUp.await(loadStarted);
     } else {
       run.interruption().pause(scenario.warmUp());

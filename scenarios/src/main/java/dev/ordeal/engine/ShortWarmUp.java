@@ -1,5 +1,6 @@
 package dev.ordeal.engine;
 
+import dev.ordeal.checks.Availability;
 import dev.ordeal.checks.ReadsBalanced;
 import dev.ordeal.checks.ReadsDistributed;
 import dev.ordeal.checks.ReplicaReadsNeverGoBack;
@@ -7,6 +8,7 @@ import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.world.Moment;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
  * The warm-up of a reused cluster, whose clients only have to connect. After a quick recovery the
@@ -33,6 +35,17 @@ final class ShortWarmUp {
     this.scenario = scenario;
   }
 
+  /**
+   * These promises count connections, or take a share of all operations after the warm-up, which a
+   * longer end would raise.
+   */
+  boolean isPossible() {
+    return scenario.workload().application().isEmpty()
+        && scenario.workload().background().isEmpty()
+        && Stream.of(ReadsBalanced.class, ReadsDistributed.class, Availability.class)
+            .noneMatch(this::promises);
+  }
+
   void await(Moment loadStarted) {
     double rate = Math.max(LEAST_WRITES_PER_SECOND, scenario.workload().writesPerSecond());
     long millis = Math.max(SHORTEST.toMillis(), Math.round(1000 * WRITES / rate));
@@ -54,10 +67,7 @@ final class ShortWarmUp {
     return (load.writesPerSecond() == 0 || answered.writes() >= ENOUGH)
         && (load.readsPerSecond() == 0 || answered.reads() >= ENOUGH)
         && (load.registersPerSecond() == 0 || answered.registerOperations() >= ENOUGH)
-        && (!promises(ReplicaReadsNeverGoBack.class) || answered.hasSeriesOfReads())
-        // These count connections.
-        && !promises(ReadsBalanced.class)
-        && !promises(ReadsDistributed.class);
+        && (!promises(ReplicaReadsNeverGoBack.class) || answered.hasSeriesOfReads());
   }
 
   private boolean promises(Class<?> kind) {

@@ -19,6 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run on a reused cluster is shorter, but gives the same verdicts. */
 final class ShortWarmUpTest {
@@ -85,15 +86,31 @@ final class ShortWarmUpTest {
 
   @Test
   void a_run_with_enough_operations_keeps_the_saved_time() {
-    List<Long> phases =
-        onWarmCluster(scenario("writes: 200/s", "acknowledged-writes-lost: { exactly: 0 }"))
-            .stream()
-            .filter(
-                event -> event instanceof Event.PhaseStarted start && start.phase() != Phase.START)
-            .map(Event::atNs)
-            .toList();
+    List<Event> events =
+        onWarmCluster(scenario("writes: 200/s", "acknowledged-writes-lost: { exactly: 0 }"));
 
-    assertThat(Duration.ofNanos(phases.getLast() - phases.getFirst()))
-        .isLessThan(Duration.ofSeconds(2));
+    assertThat(between(events, Phase.WARM_UP, Phase.COLLECT)).isLessThan(Duration.ofSeconds(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"availability: { at-least: 90% }", "reads-balanced: { within: 20% }"})
+  void some_promises_get_the_full_warm_up_and_no_longer_end(String promise) {
+    List<Event> events = onWarmCluster(scenario("writes: 10/s, reads: 10/s", promise));
+
+    assertThat(between(events, Phase.WARM_UP, Phase.FAULTS))
+        .isGreaterThanOrEqualTo(Duration.ofSeconds(10));
+    assertThat(between(events, Phase.SETTLE, Phase.COLLECT)).isLessThan(Duration.ofSeconds(2));
+  }
+
+  private static Duration between(List<Event> events, Phase first, Phase last) {
+    return Duration.ofNanos(startOf(events, last) - startOf(events, first));
+  }
+
+  private static long startOf(List<Event> events, Phase phase) {
+    return events.stream()
+        .filter(event -> event instanceof Event.PhaseStarted start && start.phase() == phase)
+        .findFirst()
+        .orElseThrow()
+        .atNs();
   }
 }
