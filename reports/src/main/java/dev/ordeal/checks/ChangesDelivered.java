@@ -3,6 +3,7 @@ package dev.ordeal.checks;
 import dev.ordeal.analysis.Arrivals;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.Span;
+import dev.ordeal.evidence.ErrorCodes;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.OperationKind;
 import dev.ordeal.evidence.Phase;
@@ -124,7 +125,7 @@ public record ChangesDelivered(
     return switch (error) {
       case "42704" -> error + " (the slot does not exist)";
       case "55000" -> error + " (the slot is not usable)";
-      default -> error;
+      default -> ErrorCodes.explained(error);
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
+import dev.ordeal.evidence.ErrorCodes;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Views;
@@ -96,7 +97,7 @@ public record RequestsFailed(long atMost) implements Check {
             each.getValue()
                 + (each.getKey().equals(Event.ClientOperation.NOT_SENT)
                     ? " found no free client within `queue-limit`"
-                    : " with the error " + each.getKey()))
+                    : " with the error " + ErrorCodes.explained(each.getKey())))
         .collect(Collectors.joining(", "));
   }
 }

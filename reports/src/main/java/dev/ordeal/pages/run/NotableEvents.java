@@ -4,6 +4,7 @@ import dev.ordeal.analysis.FaultMarkText;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.TargetText;
 import dev.ordeal.evidence.ClientOutcome;
+import dev.ordeal.evidence.ErrorCodes;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.KubernetesChange.Aspect;
 import dev.ordeal.evidence.FaultMark;
@@ -127,7 +128,7 @@ final class NotableEvents {
               "consumer",
               consumer
                   .error()
-                  .map(error -> "read failed: " + explained(error))
+                  .map(error -> "read failed: " + ErrorCodes.explained(error))
                   .orElse("reads slot " + consumer.slot()));
       case Event.AlertChanged alert when alert.state() == Event.AlertChanged.State.INACTIVE ->
           of(event, "alerts", "%s{%s} is no longer active".formatted(alert.name(), alert.labels()));
@@ -171,20 +172,8 @@ final class NotableEvents {
           .formatted(
               kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
               path,
-              error.map(NotableEvents::explained).orElse("unknown error"));
+              error.map(ErrorCodes::explained).orElse("unknown error"));
     }
-  }
-
-  /** Adds the meaning to the most frequent error codes. */
-  private static String explained(String error) {
-    return switch (error) {
-      case Event.ClientOperation.NOT_SENT -> error + " (all clients were busy)";
-      case "08001" -> error + " (could not connect)";
-      case "08006" -> error + " (connection failure)";
-      case "25006" -> error + " (the server is read-only)";
-      case "57P01" -> error + " (the server ended the session)";
-      default -> error;
-    };
   }
 
   /** The same failure of several operations, from the first of them on. */
