@@ -315,6 +315,13 @@ public final class Promises {
               needs("writes and consumer", Capability.STORAGE, Capability.MANAGED_SETTINGS),
               faults(ChangesSkipped::new)),
           new PromiseType(
+                  "backup-restores",
+                  "whether a restore from the backup and the archive has the acknowledged writes",
+                  new Breach(Topic.LOST_WRITE, "the backup could not be restored as promised"),
+                  needs("writes", Capability.RESTORE),
+                  PromiseForms::backupRestores)
+              .comparing(),
+          new PromiseType(
                   "changes-delivered",
                   "whether every surviving write reached the consumer of a logical slot, in order",
                   new Breach(
@@ -342,13 +349,6 @@ public final class Promises {
               new Breach(Topic.LATE, "the outages add up to too much time"),
               needs("writes", Capability.WRITE_ROUTE),
               one(AT_MOST_TIME, TotalDowntime::new)),
-          new PromiseType(
-                  "backup-restores",
-                  "whether a restore from the backup and the archive has the acknowledged writes",
-                  new Breach(Topic.LOST_WRITE, "the backup could not be restored as promised"),
-                  needs("writes", Capability.RESTORE),
-                  PromiseForms::backupRestores)
-              .comparing(),
           new PromiseType(
               "alert-fires",
               "time from the first fault until an alert fired",

@@ -38,6 +38,15 @@ class PromisesTest {
   }
 
   @Test
+  void puts_a_broken_restore_before_the_change_stream_which_mere_duplicates_can_break() {
+    assertThat(
+            Stream.of(verdict("changes-delivered"), verdict("backup-restores"))
+                .sorted(Promises.worstFirst())
+                .map(Verdict::promise))
+        .containsExactly("backup-restores", "changes-delivered");
+  }
+
+  @Test
   void puts_damage_to_data_first_and_leaves_the_others_in_their_order() {
     List<String> worstFirst =
         List.of(
