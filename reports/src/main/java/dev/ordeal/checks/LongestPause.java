@@ -4,6 +4,7 @@ import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.WritePause;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,9 @@ import java.util.Optional;
  * writes did not resume by themselves and the bound had not passed.
  */
 public record LongestPause(Duration atMost, Optional<Duration> median) implements Check {
+  /** The name of that figure. */
+  public static final String MEDIAN = "median pause";
+
   public LongestPause {
     PromiseBounds.positive("longest-pause", atMost);
   }
@@ -42,28 +46,48 @@ public record LongestPause(Duration atMost, Optional<Duration> median) implement
             .formatted(
                 DurationText.of(longest.lengthNs()),
                 CheckText.from(longest.fromNs(), longest.toNs()));
-    if (longest.lengthNs() > atMost.toNanos()) {
+    boolean isTooLong = longest.lengthNs() > atMost.toNanos();
+    if (isTooLong) {
       findings.tooSlow(longest.lengthNs(), atMost);
       findings.violation(sentence, List.of(), longest.fromNs(), longest.toNs());
-    } else {
+    }
+    List<WritePause> sorted =
+        WritePause.ofSteps(run, pauses).stream()
+            .sorted(Comparator.comparingLong(WritePause::lengthNs))
+            .toList();
+    boolean isMedianTooLong = !sorted.isEmpty() && judgeMedian(sorted, findings);
+    // The page marks every witness of a broken promise as a violation.
+    if (!isTooLong && !isMedianTooLong) {
       findings.witness(sentence, List.of(), longest.fromNs(), longest.toNs());
     }
-    long[] lengths =
-        WritePause.ofSteps(run, pauses).stream().mapToLong(WritePause::lengthNs).sorted().toArray();
-    if (lengths.length == 0) {
-      return findings.verdict(sentence);
-    }
-    long middle = (lengths[(lengths.length - 1) / 2] + lengths[lengths.length / 2]) / 2;
-    findings.harmSeconds("median pause", middle);
-    findings.figure("pauses", lengths.length, "1");
-    String typical =
-        "The median of %d pauses was %s".formatted(lengths.length, DurationText.of(middle));
-    median
-        .filter(most -> middle > most.toNanos())
-        .ifPresent(most -> {
-          findings.tooSlow(middle, most);
-          findings.violation(typical + "; the promise allows " + DurationText.of(most));
-        });
-    return findings.verdict(lengths.length == 1 ? sentence : sentence + ". " + typical);
+    return findings.verdict(sorted.size() < 2 ? sentence : sentence + ". " + typical(sorted));
+  }
+
+  /** Returns whether it exceeds its bound. */
+  private boolean judgeMedian(List<WritePause> sorted, Findings findings) {
+    long middle = medianNs(sorted);
+    findings.harmSeconds(MEDIAN, middle);
+    findings.figure("pauses", sorted.size(), "1");
+    Optional<Duration> exceeded = median.filter(most -> middle > most.toNanos());
+    exceeded.ifPresent(most -> {
+      WritePause example = sorted.get(sorted.size() / 2);
+      findings.tooSlow(middle, most);
+      findings.violation(
+          typical(sorted) + "; the promise allows " + DurationText.of(most),
+          List.of(),
+          example.fromNs(),
+          example.toNs());
+    });
+    return exceeded.isPresent();
+  }
+
+  private static long medianNs(List<WritePause> sorted) {
+    int count = sorted.size();
+    return (sorted.get((count - 1) / 2).lengthNs() + sorted.get(count / 2).lengthNs()) / 2;
+  }
+
+  private static String typical(List<WritePause> sorted) {
+    return "The median of %d pauses was %s"
+        .formatted(sorted.size(), DurationText.of(medianNs(sorted)));
   }
 }

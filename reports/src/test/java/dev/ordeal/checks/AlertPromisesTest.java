@@ -74,6 +74,19 @@ class AlertPromisesTest {
   }
 
   @Test
+  void only_the_missing_alert_is_a_witness_of_the_broken_promise() {
+    readUntil(50);
+    alert(17, State.FIRING);
+
+    assertThat(FIRES.judge(run.build()).witnesses())
+        .map(Witness::words)
+        .containsExactly("Down{instance=node1} fired 7 s after the fault");
+    assertThat(new AlertFires(List.of("Down", "Other"), TEN).judge(run.build()).witnesses())
+        .map(Witness::words)
+        .containsExactly("Other did not fire within 10 s of the fault");
+  }
+
+  @Test
   void a_long_for_is_named() {
     readUntil(50);
     rule(600);

@@ -93,7 +93,8 @@ class MaintenancePromisesTest {
     Verdict verdict = judge(new RequestsFailed(49), failing(4000));
 
     assertThat(verdict.outcome()).isEqualTo(Outcome.FAIL);
-    assertThat(verdict.words()).contains("50 of 300 requests failed", "50 with the error 08006");
+    assertThat(verdict.words())
+        .contains("50 of 300 requests failed", "50 with the error 08006 (connection failure)");
     assertThat(judge(new RequestsFailed(50), failing(4000)).outcome()).isEqualTo(Outcome.PASS);
   }
 
@@ -113,6 +114,16 @@ class MaintenancePromisesTest {
         .isEqualTo(Outcome.FAIL);
     assertThat(judge(new LongestPause(SECOND, Optional.empty()), paused(1010)).outcome())
         .isEqualTo(Outcome.FAIL);
+  }
+
+  @Test
+  void a_broken_median_cites_a_pause_of_that_length_and_not_the_longest() {
+    Verdict verdict =
+        judge(new LongestPause(SECOND, Optional.of(Duration.ofMillis(399))), paused(300, 900, 400));
+
+    assertThat(verdict.witnesses())
+        .map(pause -> Duration.ofNanos(pause.toNs() - pause.fromNs()))
+        .containsExactly(Duration.ofMillis(400));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.ordeal.pages.run;
 
+import dev.ordeal.checks.LongestPause;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.pages.Html;
@@ -41,7 +42,7 @@ final class JudgedFigure {
   /** The median may break {@code longest-pause} although the longest pause is within its bound. */
   private static String median(Verdict cause) {
     return cause.figures().stream()
-        .filter(figure -> figure.name().equals("median pause") && figure.hasValue())
+        .filter(figure -> figure.name().equals(LongestPause.MEDIAN) && figure.hasValue())
         .map(figure -> "median " + Html.element("b", figure.text()) + "; ")
         .findFirst()
         .orElse("");
