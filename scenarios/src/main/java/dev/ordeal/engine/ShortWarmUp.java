@@ -4,6 +4,7 @@ import dev.ordeal.checks.Availability;
 import dev.ordeal.checks.ReadsBalanced;
 import dev.ordeal.checks.ReadsDistributed;
 import dev.ordeal.checks.ReplicaReadsNeverGoBack;
+import dev.ordeal.environment.Waiting;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
 import dev.ordeal.world.Moment;
@@ -57,7 +58,9 @@ final class ShortWarmUp {
   /** Returns at once after a full warm-up. */
   void awaitEnoughOperations() {
     if (saved.isPositive()) {
-      run.interruption().await(this::hasEnough, POLL_INTERVAL, saved);
+      try (var _ = Waiting.begin(run.world(), "enough operations for a verdict")) {
+        run.interruption().await(this::hasEnough, POLL_INTERVAL, saved);
+      }
     }
   }
 

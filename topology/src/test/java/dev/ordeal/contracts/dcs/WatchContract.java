@@ -6,6 +6,7 @@ import dev.ordeal.agent.cycle.Dcs;
 import dev.ordeal.agent.policy.model.ClusterStatus;
 import dev.ordeal.agent.policy.model.LeaseId;
 import dev.ordeal.agent.policy.model.TimelineClaim;
+import dev.ordeal.agent.store.ClusterKeys;
 import dev.ordeal.names.Lsn;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.world.Mailbox;
@@ -131,7 +132,7 @@ public interface WatchContract extends StoreFixture {
   }
 
   private static boolean isRequired(String key) {
-    return !key.startsWith("members/");
+    return !key.startsWith(ClusterKeys.MEMBERS);
   }
 
   static List<String> changesWithin(Place place, Mailbox<String> changes, Duration within) {
