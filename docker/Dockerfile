@@ -86,10 +86,11 @@ COPY reaper/entrypoint /usr/local/bin/entrypoint
 EXPOSE 8080
 ENTRYPOINT ["tini", "--", "/usr/local/bin/entrypoint"]
 
-# ---- slow-fsync: compiles the library that slows a node's disk ------------------------------------
-FROM compiler AS slow-fsync
-COPY slow-fsync/slowfsync.c /
-RUN gcc -O2 -Wall -Wextra -Werror -shared -fPIC -o /libslowfsync.so /slowfsync.c -ldl
+# ---- node-programs: compiles the library that slows a node's disk, and skip-stale-pid -------------
+FROM compiler AS node-programs
+COPY slow-fsync/slowfsync.c postgres/skip-stale-pid.c /
+RUN gcc -O2 -Wall -Wextra -Werror -shared -fPIC -o /libslowfsync.so /slowfsync.c -ldl \
+    && gcc -std=c23 -O2 -Wall -Wextra -Werror -o /skip-stale-pid /skip-stale-pid.c
 
 # ---- postgres-packages: the slowest step, which waits for no other --------------------------------
 FROM base AS postgres-packages
@@ -157,9 +158,10 @@ RUN chown postgres:postgres /etc/ordeal/passwords \
     && install -d -o postgres -g postgres /opt/ordeal \
     && setpriv --reuid postgres --regid postgres --init-groups /usr/local/lib/ordeal/make-template
 
-COPY --from=slow-fsync /libslowfsync.so /usr/lib/ordeal/libslowfsync.so
+COPY --from=node-programs /libslowfsync.so /usr/lib/ordeal/libslowfsync.so
+COPY --from=node-programs /skip-stale-pid /usr/local/bin/
 COPY postgres/node postgres/start-agent postgres/start-pooler postgres/wal-archive postgres/agent-pid postgres/server-pid \
-    postgres/wal-backup postgres/load-data postgres/background-work postgres/skip-stale-pid postgres/set-identifier \
+    postgres/wal-backup postgres/load-data postgres/background-work postgres/set-identifier \
     postgres/start-exporter /usr/local/bin/
 COPY postgres/pgbackrest.conf /etc/pgbackrest.conf
 
