@@ -48,13 +48,9 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
       judge(run, name, faultNs, findings).ifPresent(fired::add);
     }
     if (fired.size() == wanted.size()) {
-      long slowestNs = fired.stream().mapToLong(AlertSpan::fromNs).max().orElseThrow() - faultNs;
-      findings.seconds("time to alert", slowestNs);
-      // The page marks every witness of a broken promise as a violation.
-      if (slowestNs <= within.toNanos()) {
-        fired.forEach(
-            each -> findings.witness(sentence(each, faultNs), List.of(), faultNs, each.fromNs()));
-      }
+      findings.seconds(
+          "time to alert",
+          fired.stream().mapToLong(AlertSpan::fromNs).max().orElseThrow() - faultNs);
     }
     return findings.verdict(
         fired.stream().map(each -> sentence(each, faultNs)).collect(Collectors.joining(". ")));
@@ -91,9 +87,9 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
             .filter(each -> each.fromNs() > faultNs || each.includes(faultNs))
             .findFirst();
     if (first.filter(alert -> alert.fromNs() <= dueNs).isPresent()) {
-      return first;
-    }
-    if ((name.isEmpty() || caused.isEmpty()) && anyway.isPresent()) {
+      findings.withinBound(
+          sentence(first.get(), faultNs), List.of(), faultNs, first.get().fromNs());
+    } else if ((name.isEmpty() || caused.isEmpty()) && anyway.isPresent()) {
       findings.gap(anyway.get().words() + " was pending or firing before the fault");
     } else if (findings.needAlerts(faultNs, dueNs)) {
       String missed =

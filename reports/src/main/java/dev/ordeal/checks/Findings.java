@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Collects what a check finds: violations, gaps in the evidence, witnesses and figures. A violation
@@ -49,6 +50,7 @@ final class Findings {
   private final List<String> gaps = new ArrayList<>();
   private final Map<Silence, List<String>> silent = new LinkedHashMap<>();
   private final List<Witness> witnesses = new ArrayList<>();
+  private final List<Witness> withinBounds = new ArrayList<>();
   private final List<Figure> figures = new ArrayList<>();
   private final Set<String> harms = new HashSet<>();
   private final List<Boolean> excusedByOverload = new ArrayList<>();
@@ -111,6 +113,14 @@ final class Findings {
   /** An observation that was measured, whether or not it breaks the promise. */
   void witness(String sentence, List<String> nodes, long fromNs, long toNs) {
     witnesses.add(new Witness(sentence, nodes, fromNs, toNs, false));
+  }
+
+  /**
+   * An observation that keeps its part of the promise. A broken verdict omits it, since its
+   * witnesses are shown as the violations.
+   */
+  void withinBound(String sentence, List<String> nodes, long fromNs, long toNs) {
+    withinBounds.add(new Witness(sentence, nodes, fromNs, toNs, false));
   }
 
   /** The observation behind a violation or a gap. */
@@ -302,7 +312,9 @@ final class Findings {
         check.bound(),
         outcome,
         sentences(sentences),
-        witnesses,
+        outcome == Outcome.FAIL
+            ? witnesses
+            : Stream.concat(witnesses.stream(), withinBounds.stream()).toList(),
         figures.stream()
             .map(each -> isComplete || !harms.contains(each.name()) ? each : each.asLowerBound())
             .toList());

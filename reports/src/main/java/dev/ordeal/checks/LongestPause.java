@@ -2,9 +2,9 @@ package dev.ordeal.checks;
 
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.WritePause;
+import dev.ordeal.evidence.Views;
 import dev.ordeal.world.DurationText;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,48 +46,32 @@ public record LongestPause(Duration atMost, Optional<Duration> median) implement
             .formatted(
                 DurationText.of(longest.lengthNs()),
                 CheckText.from(longest.fromNs(), longest.toNs()));
-    boolean isTooLong = longest.lengthNs() > atMost.toNanos();
-    if (isTooLong) {
+    if (longest.lengthNs() > atMost.toNanos()) {
       findings.tooSlow(longest.lengthNs(), atMost);
       findings.violation(sentence, List.of(), longest.fromNs(), longest.toNs());
+    } else {
+      findings.withinBound(sentence, List.of(), longest.fromNs(), longest.toNs());
     }
-    List<WritePause> sorted =
-        WritePause.ofSteps(run, pauses).stream()
-            .sorted(Comparator.comparingLong(WritePause::lengthNs))
-            .toList();
-    boolean isMedianTooLong = !sorted.isEmpty() && judgeMedian(sorted, findings);
-    // The page marks every witness of a broken promise as a violation.
-    if (!isTooLong && !isMedianTooLong) {
-      findings.witness(sentence, List.of(), longest.fromNs(), longest.toNs());
-    }
-    return findings.verdict(sorted.size() < 2 ? sentence : sentence + ". " + typical(sorted));
-  }
-
-  /** Returns whether it exceeds its bound. */
-  private boolean judgeMedian(List<WritePause> sorted, Findings findings) {
-    long middle = medianNs(sorted);
-    findings.harmSeconds(MEDIAN, middle);
-    findings.figure("pauses", sorted.size(), "1");
-    Optional<Duration> exceeded = median.filter(most -> middle > most.toNanos());
-    exceeded.ifPresent(most -> {
-      WritePause example = sorted.get(sorted.size() / 2);
-      findings.tooSlow(middle, most);
-      findings.violation(
-          typical(sorted) + "; the promise allows " + DurationText.of(most),
-          List.of(),
-          example.fromNs(),
-          example.toNs());
-    });
-    return exceeded.isPresent();
-  }
-
-  private static long medianNs(List<WritePause> sorted) {
+    List<WritePause> sorted = Views.sort(WritePause.ofSteps(run, pauses), WritePause::lengthNs);
     int count = sorted.size();
-    return (sorted.get((count - 1) / 2).lengthNs() + sorted.get(count / 2).lengthNs()) / 2;
-  }
-
-  private static String typical(List<WritePause> sorted) {
-    return "The median of %d pauses was %s"
-        .formatted(sorted.size(), DurationText.of(medianNs(sorted)));
+    if (count == 0) {
+      return findings.verdict(sentence);
+    }
+    WritePause upper = sorted.get(count / 2);
+    long middle = (sorted.get((count - 1) / 2).lengthNs() + upper.lengthNs()) / 2;
+    findings.harmSeconds(MEDIAN, middle);
+    findings.figure("pauses", count, "1");
+    String typical = "The median of %d pauses was %s".formatted(count, DurationText.of(middle));
+    median
+        .filter(most -> middle > most.toNanos())
+        .ifPresent(most -> {
+          findings.tooSlow(middle, most);
+          findings.violation(
+              typical + "; the promise allows " + DurationText.of(most),
+              List.of(),
+              upper.fromNs(),
+              upper.toNs());
+        });
+    return findings.verdict(count == 1 ? sentence : sentence + ". " + typical);
   }
 }
