@@ -1,5 +1,7 @@
 package dev.ordeal.contracts.dcs;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ordeal.agent.etcd.EtcdAccess;
 import dev.ordeal.agent.etcd.EtcdSettings;
 import dev.ordeal.agent.store.KeyValueDcs;
@@ -8,16 +10,19 @@ import dev.ordeal.environment.plan.StorePlan;
 import dev.ordeal.environment.plan.StoreTimers;
 import dev.ordeal.live.machine.ExecAnswer;
 import dev.ordeal.names.NodeName;
+import dev.ordeal.world.Mailbox;
 import dev.ordeal.world.RealWorld;
 import dev.ordeal.world.TaskGroup;
 import dev.ordeal.world.World;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Runs the contract on a real etcd. Each test has its own cluster name, and so its own prefix. */
 @Tag("container")
@@ -70,6 +75,18 @@ final class EtcdDcsIT implements EtcdContract {
       tasks.kill();
       store.allRun();
     }
+  }
+
+  @Test
+  void the_watch_leaves_out_member_keys() {
+    at(place -> {
+      Mailbox<String> changes = startWatch(place);
+      place.another().writeMember("node2", Map.of(), place.another().grantLease(LONG_LEASE).id());
+      place.another().writeInitialize("71");
+
+      assertThat(WatchContract.changesWithin(place, changes, Duration.ofSeconds(2)))
+          .containsExactly("initialize");
+    });
   }
 
   private static KeyValueDcs connect(TaskGroup tasks, String scope) {

@@ -40,7 +40,8 @@ public interface WatchContract extends StoreFixture {
       Mailbox<String> changes = startWatch(place);
       Dcs other = place.another();
       other.takeLeaderKey("node2", other.grantLease(LONG_LEASE).id(), TimelineClaim.NONE);
-      awaitChange(place, changes, "leader");
+      // One transaction has written both.
+      areReported(awaitChanges(place, changes, 2, Duration.ofSeconds(1)), "acquired", "leader");
       other.writeStatus(ClusterStatus.at(new Lsn(4711)), "node2");
       awaitChange(place, changes, "status");
     });
