@@ -45,6 +45,16 @@ public interface EtcdContract extends DcsContract, BallotContract {
   }
 
   @Test
+  default void a_watch_reports_every_key_of_one_revision() {
+    at(place -> {
+      Mailbox<String> changes = startWatch(place);
+      Dcs other = place.another();
+      other.takeLeaderKey("node2", other.grantLease(LONG_LEASE).id(), TimelineClaim.NONE);
+      areReported(awaitChanges(place, changes, 2, Duration.ofSeconds(1)), "leader", "acquired");
+    });
+  }
+
+  @Test
   default void conditions_are_evaluated_before_an_ended_lease_is_refused() {
     at(place -> {
       Dcs dcs = place.dcs();

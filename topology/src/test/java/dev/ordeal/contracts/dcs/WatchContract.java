@@ -40,8 +40,7 @@ public interface WatchContract extends StoreFixture {
       Mailbox<String> changes = startWatch(place);
       Dcs other = place.another();
       other.takeLeaderKey("node2", other.grantLease(LONG_LEASE).id(), TimelineClaim.NONE);
-      // One transaction has written both.
-      areReported(awaitChanges(place, changes, 2, Duration.ofSeconds(1)), "acquired", "leader");
+      awaitChange(place, changes, "leader");
       other.writeStatus(ClusterStatus.at(new Lsn(4711)), "node2");
       awaitChange(place, changes, "status");
     });
