@@ -42,6 +42,10 @@ final class AnsweredOperations implements Consumer<Event> {
                 >= ReplicaReadsNeverGoBack.LEAST_READS;
   }
 
+  synchronized long all() {
+    return writes + reads + registerOperations;
+  }
+
   /** Those through the primary port. */
   synchronized long writes() {
     return writes;

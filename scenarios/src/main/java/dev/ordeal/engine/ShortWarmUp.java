@@ -4,6 +4,7 @@ import dev.ordeal.checks.Availability;
 import dev.ordeal.checks.ReadsBalanced;
 import dev.ordeal.checks.ReadsDistributed;
 import dev.ordeal.checks.ReplicaReadsNeverGoBack;
+import dev.ordeal.checks.RequestsFailed;
 import dev.ordeal.environment.Waiting;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.WorkloadPlan;
@@ -30,6 +31,7 @@ final class ShortWarmUp {
   private final RunContext run;
   private final Scenario scenario;
   private Duration saved = Duration.ZERO;
+  private long operationsOfWarmUp;
 
   ShortWarmUp(RunContext run, Scenario scenario) {
     this.run = run;
@@ -53,6 +55,7 @@ final class ShortWarmUp {
     Duration rest = Duration.ofMillis(millis).minus(run.world().monotonic().since(loadStarted));
     saved = rest.isPositive() ? scenario.warmUp().minus(rest) : scenario.warmUp();
     run.interruption().pause(rest);
+    operationsOfWarmUp = run.answered().all();
   }
 
   /** Returns at once after a full warm-up. */
@@ -70,6 +73,7 @@ final class ShortWarmUp {
     return (load.writesPerSecond() == 0 || answered.writes() >= ENOUGH)
         && (load.readsPerSecond() == 0 || answered.reads() >= ENOUGH)
         && (load.registersPerSecond() == 0 || answered.registerOperations() >= ENOUGH)
+        && (!promises(RequestsFailed.class) || answered.all() - operationsOfWarmUp >= ENOUGH)
         && (!promises(ReplicaReadsNeverGoBack.class) || answered.hasSeriesOfReads());
   }
 

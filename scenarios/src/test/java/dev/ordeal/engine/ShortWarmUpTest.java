@@ -73,6 +73,7 @@ final class ShortWarmUpTest {
           writes: 20/s | acknowledged-writes-lost: { exactly: 0 }
           writes: 200/s, reads: 20/s | reads-misrouted: { at-most: 0 }
           writes: 200/s, reads: 50/s, readers: 16 | replica-reads-never-go-back: {}
+          writes: 20/s | requests-failed: { at-most: 0 }
           writes: 200/s, registers: 12/s | registers-linearizable: { limit: 30s }
           """)
   void the_clients_continue_until_a_promise_can_be_judged(String workload, String promise) {
