@@ -112,6 +112,23 @@ final class AlertsForm {
     }
   }
 
+  /** Without a fault these promises would be inconclusive after a whole run. */
+  static void checkCause(Values file, List<Step> steps, Problems problems) {
+    if (steps.stream()
+        .map(Step::action)
+        .allMatch(each -> each instanceof StepAction.Wait || each instanceof StepAction.Expect)) {
+      for (String promise : List.of("alert-fires", "alerts-resolve")) {
+        file.mapping()
+            .at("promises." + promise)
+            .ifPresent(node ->
+                problems.add(
+                    node.position(),
+                    "`" + promise + "` needs a fault",
+                    "add a step such as `power-off: leader`, or promise `false-alerts`"));
+      }
+    }
+  }
+
   private static void checkRules(Values file, AlertSource.Started source, Problems problems) {
     int before = problems.size();
     List<String> alerts = new ArrayList<>();

@@ -62,6 +62,7 @@ final class ScenarioRules {
     if (plan.isPresent()) {
       if (steps.size() == WrittenStep.all(file).size()) {
         RestoreRules.check(file, steps, plan.get(), problems);
+        AlertsForm.checkCause(file, steps, problems);
       }
       sessions(file, plan.get(), problems);
       ConsumerRules.check(file, steps, plan.get(), problems);

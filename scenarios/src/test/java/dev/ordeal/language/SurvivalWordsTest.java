@@ -144,6 +144,18 @@ class SurvivalWordsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"alert-fires", "alerts-resolve"})
+  void a_promise_about_the_alerts_of_a_fault_needs_one(String promise) throws IOException {
+    Files.writeString(folder.resolve("a.yml"), "groups: [{ rules: [alert: AgentDown] }]");
+
+    read("wait: 1s", promise + ": { within: 5s }", "alerts: { rules: a.yml }");
+
+    assertThat(problems.inOrder())
+        .extracting(Problem::message)
+        .containsExactly("`" + promise + "` needs a fault");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"", "---\n# groups: []\n", "groups:\n", "groups: []\n---\n"})
   void a_file_without_rules_is_accepted_beside_another(String text) throws IOException {
     Files.writeString(folder.resolve("a.yml"), text);
