@@ -72,7 +72,7 @@ record RestoreContainer(
   public void close() {
     try {
       Command.Result log = run("tail -c " + LOG_BYTES + " /tmp/restored.log", LOG_LIMIT);
-      // There is none if the backup could not be copied.
+      // There is none if no restore was tried.
       if (log.status().equals(Optional.of(0))) {
         logs.add(log.output());
       }
