@@ -114,9 +114,11 @@ final class AlertsForm {
 
   /** Without a fault these promises would be inconclusive after a whole run. */
   static void checkCause(Values file, List<Step> steps, Problems problems) {
-    if (steps.stream()
-        .map(Step::action)
-        .allMatch(each -> each instanceof StepAction.Wait || each instanceof StepAction.Expect)) {
+    if (!StoredInput.contains(file.position())
+        && steps.stream()
+            .map(Step::action)
+            .allMatch(
+                each -> each instanceof StepAction.Wait || each instanceof StepAction.Expect)) {
       for (String promise : List.of("alert-fires", "alerts-resolve")) {
         file.mapping()
             .at("promises." + promise)
