@@ -18,14 +18,17 @@ import java.util.function.Function;
  * no lock or disk, and bypasses the links. The fastest answer is subtracted, so that the distance
  * to the engine does not count.
  *
- * <p>On a virtual machine, it also shows as steal time.
+ * <p>The scheduler prefers processes that mostly sleep, so those answers can be quick while an
+ * agent that has work waits for seconds. A run in which the CPUs were hardly ever idle therefore
+ * counts too. On a virtual machine, a shortage also shows as steal time.
  *
  * @param delayNs one answer in ten was at least this much slower than the fastest; 0 if that was
  *     insignificant
  * @param stolenNs how long the hypervisor held up a running process; empty if that was
  *     insignificant
+ * @param busyPercent how busy the CPUs were over the whole run; empty if they had time to spare
  */
-public record Overload(long delayNs, Optional<Long> stolenNs) {
+public record Overload(long delayNs, Optional<Long> stolenNs, Optional<Integer> busyPercent) {
   private static final Function<Evidence, Optional<Overload>> ANALYSIS = Overload::analyze;
 
   /** Within one reading of the counters, which is a second. */
@@ -33,6 +36,12 @@ public record Overload(long delayNs, Optional<Long> stolenNs) {
 
   private static final Duration LEAST_DELAY = Duration.ofMillis(25);
   private static final int LEAST_SAMPLES = 50;
+
+  /** A recovery alone saturates two CPUs for a few seconds, but not for a whole run. */
+  private static final int LEAST_BUSY_PERCENT = 95;
+
+  /** Saturated CPUs lengthen the work of a recovery, but not its lease or other timeouts. */
+  private static final Duration MOST_LOST_TO_SATURATION = Duration.ofSeconds(5);
 
   /** About as many processes have to run one after another in a recovery. */
   private static final int WAITS_IN_A_RECOVERY = 20;
@@ -47,8 +56,19 @@ public record Overload(long delayNs, Optional<Long> stolenNs) {
       return Optional.empty();
     }
     Run run = Run.of(evidence);
-    return Optional.of(new Overload(delayNs(run), Optional.of(stolenNs(run)).filter(ns -> ns > 0)))
-        .filter(found -> found.delayNs > 0 || found.stolenNs.isPresent());
+    var found =
+        new Overload(
+            delayNs(run), Optional.of(stolenNs(run)).filter(ns -> ns > 0), busyPercent(evidence));
+    return found.explainedNs() > 0 ? Optional.of(found) : Optional.empty();
+  }
+
+  private static Optional<Integer> busyPercent(Evidence evidence) {
+    return evidence
+        .of(Event.CpuLoad.class)
+        .filter(load -> load.busyNs() > 0)
+        .map(load -> (int) (100 * load.busyNs() / (load.busyNs() + load.spareNs())))
+        .filter(percent -> percent >= LEAST_BUSY_PERCENT)
+        .findFirst();
   }
 
   /** From the first step until the environment has settled. */
@@ -91,8 +111,13 @@ public record Overload(long delayNs, Optional<Long> stolenNs) {
 
   /** Whether the time may be within its bound on an idle machine. Twice the bound never is. */
   public boolean mayExplain(long measuredNs, Duration bound) {
-    return measuredNs - bound.toNanos()
-        <= Math.min(bound.toNanos(), WAITS_IN_A_RECOVERY * delayNs + stolenNs.orElse(0L));
+    return measuredNs - bound.toNanos() <= Math.min(bound.toNanos(), explainedNs());
+  }
+
+  /** Slow answers and saturation are signs of the same waits, so they are not added. */
+  private long explainedNs() {
+    long saturationNs = busyPercent.isPresent() ? MOST_LOST_TO_SATURATION.toNanos() : 0;
+    return Math.max(WAITS_IN_A_RECOVERY * delayNs, saturationNs) + stolenNs.orElse(0L);
   }
 
   /** What was seen and what follows from it, in one line. */
@@ -101,6 +126,7 @@ public record Overload(long delayNs, Optional<Long> stolenNs) {
         "One in ten of the simplest queries to a server without a fault waited %s or more. "
             .formatted(text(delayNs));
     return (delayNs > 0 ? delay : "")
+        + busyPercent.map("The CPUs were busy for %d %% of the run. "::formatted).orElse("")
         + stolenNs
             .map(ns -> "The hypervisor withheld the CPUs for %s (steal time). ".formatted(text(ns)))
             .orElse("")

@@ -573,6 +573,13 @@ public sealed interface Event {
       implements Event {}
 
   /**
+   * The use of the machine's CPUs since the environment became steady, summed over all of them.
+   *
+   * @param spareNs idle time, and that of processes with a lowered priority
+   */
+  record CpuLoad(long atNs, long busyNs, long spareNs) implements Event {}
+
+  /**
    * A remark for readers of the evidence.
    *
    * @param fact what the words state, if code depends on it

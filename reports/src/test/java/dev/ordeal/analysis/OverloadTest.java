@@ -7,6 +7,7 @@ import dev.ordeal.evidence.EvidenceBuilder;
 import dev.ordeal.evidence.Phase;
 import dev.ordeal.evidence.Reach;
 import dev.ordeal.evidence.RunDescription;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +98,22 @@ public class OverloadTest {
     assertThat(of(overloaded().fault(0, 100, 1, "slow-disk", "node2"))).isEmpty();
     assertThat(of(overloaded().fault(0, 100, 1, "slow-disk", "node1"))).isPresent();
     assertThat(of(answers(inContainers(), 1, 500, Reach.SILENT))).isEmpty();
+  }
+
+  @Test
+  void saturated_cpus_are_an_overload_although_the_servers_answer_quickly() {
+    Overload overload = of(busy(99)).orElseThrow();
+
+    assertThat(overload.explanation()).startsWith("The CPUs were busy for 99 % of the run.");
+    assertThat(overload.mayExplain(3_096 * MS, Duration.ofSeconds(2))).isTrue();
+    assertThat(overload.mayExplain(4_001 * MS, Duration.ofSeconds(2))).isFalse();
+    assertThat(overload.mayExplain(35_001 * MS, Duration.ofSeconds(30))).isFalse();
+    assertThat(of(busy(94))).isEmpty();
+  }
+
+  private static EvidenceBuilder busy(long percent) {
+    return answers(inContainers(), 1, 2, Reach.ANSWERED)
+        .add(new Event.CpuLoad(20_000 * MS, percent * 400 * MS, (100 - percent) * 400 * MS));
   }
 
   @Test

@@ -101,6 +101,7 @@ class EventCodecTest {
           new Event.ReplicationChanged(18, Optional.of(true)),
           new Event.LeaderUnreported(18, "node2"),
           new Event.CpuStolen(18, 1, 9, 3, 4),
+          new Event.CpuLoad(18, 3, 4),
           new Event.KubernetesChange(
               18,
               Event.KubernetesChange.Aspect.ENDPOINTS,

@@ -149,6 +149,7 @@ final class Masking {
           Event.ReplicationChanged _,
           Event.LeaderUnreported _,
           Event.CpuStolen _,
+          Event.CpuLoad _,
           Event.LeaderKeyChanged _,
           Event.StoreProbe _,
           Event.ProxySample _,

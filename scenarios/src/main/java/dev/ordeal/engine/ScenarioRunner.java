@@ -404,7 +404,7 @@ final class ScenarioRunner {
         }
       }
       enter(Phase.COLLECT);
-      environment.inspect(new Inspection.StealTime(), recorder);
+      environment.inspect(new Inspection.CpuLoad(), recorder);
       alerts.ifPresent(AlertWatch::stop);
       Optional<BackupRestores> restores =
           scenario.promises().stream()

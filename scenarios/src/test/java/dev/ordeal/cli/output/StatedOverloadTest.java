@@ -40,7 +40,7 @@ class StatedOverloadTest {
             0,
             new TreeMap<>(),
             List.of(),
-            Optional.of(new Overload(80_000_000, Optional.empty())));
+            Optional.of(new Overload(80_000_000, Optional.empty(), Optional.empty())));
     RunSafety safety =
         RunSafety.ofTrial(
             new Safety(one, one, Optional.empty(), Optional.of(details)), true, List.of());

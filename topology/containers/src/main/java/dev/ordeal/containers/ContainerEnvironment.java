@@ -355,7 +355,7 @@ public final class ContainerEnvironment
               .forEach(proxy -> ProcessAudit.run(containers().member(proxy), recorder));
       case Inspection.ProxyCounters _,
           Inspection.Integrity _,
-          Inspection.StealTime _,
+          Inspection.CpuLoad _,
           Inspection.Election _ ->
           super.inspect(inspection, recorder);
     }

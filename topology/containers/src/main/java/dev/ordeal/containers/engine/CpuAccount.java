@@ -29,6 +29,8 @@ public final class CpuAccount implements AutoCloseable {
   private final TaskGroup tasks;
   private final Meter busy;
   private final Meter stolen;
+  private final Meter normal;
+  private final Meter spare;
   private final List<Theft> thefts = new ArrayList<>();
   private Moment lastRead;
 
@@ -41,6 +43,8 @@ public final class CpuAccount implements AutoCloseable {
     lastRead = start;
     busy = new Meter("whole machine", counters::ofMachine);
     stolen = new Meter("steal time", counters::stolen);
+    normal = new Meter("normal priority", counters::atNormalPriority);
+    spare = new Meter("spare", counters::spare);
     meters.addAll(List.of(busy, stolen));
     tasks = world.group("CPU time");
   }
@@ -91,10 +95,15 @@ public final class CpuAccount implements AutoCloseable {
     lastRead = now;
   }
 
-  /** Records the steal time since the last call. */
-  public synchronized void recordStealTime(Recorder recorder) {
+  /** Records the load of the machine since the start, and the steal time since the last call. */
+  public synchronized void recordLoad(Recorder recorder) {
     read();
+    normal.read();
+    spare.read();
     long nowNs = recorder.nowNs();
+    if (spare.isObserved) {
+      recorder.record(new Event.CpuLoad(nowNs, normal.usedNs, spare.usedNs));
+    }
     for (Theft theft : thefts) {
       recorder.record(
           new Event.CpuStolen(

@@ -47,6 +47,18 @@ record CpuCounters(Path root) {
     return sumOfColumns(1, 2, 3, 6, 7);
   }
 
+  /** The part of {@link #ofMachine} that processes with a lowered priority did not use. */
+  Optional<Duration> atNormalPriority() {
+    return sumOfColumns(1, 3, 6, 7);
+  }
+
+  /**
+   * The time that was available to further work: idle, waiting for I/O, or at a lowered priority.
+   */
+  Optional<Duration> spare() {
+    return sumOfColumns(2, 4, 5);
+  }
+
   /** The time for which a virtual machine had work, but its hypervisor did not run it. */
   Optional<Duration> stolen() {
     return sumOfColumns(8);

@@ -375,8 +375,8 @@ public abstract class AbstractContainerEnvironment<C extends ContainerSet> imple
   public void inspect(Inspection inspection, Recorder recorder) {
     if (inspection instanceof Inspection.ProxyCounters) {
       clients().probes().recordProxyCounters(recorder);
-    } else if (inspection instanceof Inspection.StealTime) {
-      cpuTime.ifPresent(account -> account.recordStealTime(recorder));
+    } else if (inspection instanceof Inspection.CpuLoad) {
+      cpuTime.ifPresent(account -> account.recordLoad(recorder));
     } else if (inspection instanceof Inspection.Integrity(var subject)) {
       new IntegrityAudit(
               world,

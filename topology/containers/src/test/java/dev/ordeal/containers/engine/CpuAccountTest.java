@@ -61,7 +61,7 @@ class CpuAccountTest {
   }
 
   @Test
-  void each_period_with_steal_time_is_recorded_once() throws IOException {
+  void the_load_is_recorded_and_each_period_with_steal_time_once() throws IOException {
     List<Event> events = new ArrayList<>();
     var recorder =
         new Recorder() {
@@ -79,12 +79,14 @@ class CpuAccountTest {
     try (var account = new CpuAccount(RealWorld.of(1), new CpuCounters(root))) {
       write("proc/stat", "cpu  150 0 0 9000 0 0 0 700 0 0");
       account.read();
-      write("proc/stat", "cpu  210 0 0 9000 0 0 0 740 0 0");
-      account.recordStealTime(recorder);
-      account.recordStealTime(recorder);
+      write("proc/stat", "cpu  200 10 0 9003 2 0 0 740 0 0");
+      account.recordLoad(recorder);
+      account.recordLoad(recorder);
     }
 
+    assertThat(events.getFirst()).isEqualTo(new Event.CpuLoad(7, 1_000_000_000, 150_000_000));
     assertThat(events)
+        .filteredOn(Event.CpuStolen.class::isInstance)
         .singleElement()
         .isInstanceOfSatisfying(
             Event.CpuStolen.class,

@@ -20,8 +20,8 @@ public sealed interface Inspection {
   /** Reads all stored data of a settled cluster. */
   record Integrity(Event.IntegrityChecked.Subject subject) implements Inspection {}
 
-  /** Reads the CPU time that a hypervisor has withheld since the environment became steady. */
-  record StealTime() implements Inspection {}
+  /** Reads the load of the CPUs and their steal time since the environment became steady. */
+  record CpuLoad() implements Inspection {}
 
   /** Reads once what decides whether a leader could be elected. */
   record Election() implements Inspection {}
