@@ -1,6 +1,7 @@
 package dev.ordeal.language;
 
 import dev.ordeal.environment.fault.FaultType;
+import dev.ordeal.environment.plan.DynamicValues;
 import dev.ordeal.environment.plan.EnvironmentPlan;
 import dev.ordeal.environment.plan.FastFailoverSetting;
 import dev.ordeal.names.NodeName;
@@ -69,9 +70,10 @@ record StepRules(Optional<EnvironmentPlan> plan, EarlierFaults before, Problems 
               fault.type() == FaultType.SLOW_DISK
                   ? "use `member` for the disk of a store member"
                   : A_NODE);
-      case StepAction.Reconfigure(var keys) ->
-          FastFailoverSetting.checkTimeout(
-              keys, written.value(FastFailoverSetting.TIMEOUT), problems);
+      case StepAction.Reconfigure(var keys) -> {
+        keys.forEach((key, value) -> DynamicValues.check(key, value, written.value(key), problems));
+        FastFailoverSetting.noteTimeout(keys, problems);
+      }
       case StepAction.RunCommand command -> {
         CommandSyntax.check(command, step, written, problems);
         if (command.type() == FaultType.SQL) {

@@ -1,9 +1,11 @@
 package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.configuration.PatroniKeys;
+import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Suggestion;
+import dev.ordeal.yaml.Values;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +28,18 @@ final class AgentKeyRules {
           .toList();
 
   private AgentKeyRules() {}
+
+  /** A value that was imported from Patroni's own file is tested as it is. */
+  static void checkValues(EnvironmentPlan plan, Values file, Problems problems) {
+    plan.agent()
+        .configuration()
+        .forEach((setting, value) ->
+            file.mapping()
+                .at("agent.configuration." + setting)
+                .map(LocatedNode::position)
+                .filter(place -> place.file().equals(file.position().file()))
+                .ifPresent(place -> DynamicValues.check(setting, value, place, problems)));
+  }
 
   static void check(EnvironmentPlan plan, Position settings, Position tags, Problems problems) {
     if (StoredInput.contains(settings)) {

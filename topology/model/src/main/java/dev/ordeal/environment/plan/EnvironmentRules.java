@@ -96,11 +96,14 @@ final class EnvironmentRules {
     checkExceptions(plan, file, problems);
     AgentKeyRules.check(
         plan, place(file, AGENT, CONFIGURATION), place(file, AGENT, TAGS), problems);
+    AgentKeyRules.checkValues(plan, file, problems);
     plan.storage().check(plan.diskMegabytes(), file, problems);
     plan.images().versions().noteUnused(plan, problems);
     if (FastFailoverSetting.timeout(plan.agent().configuration()).isPresent()) {
-      FastFailoverSetting.checkTimeout(
-          plan.agent().configuration(), place(file, AGENT, CONFIGURATION), problems);
+      FastFailoverSetting.noteTimeout(plan.agent().configuration(), problems);
+    } else if (plan.agent().configuration().containsKey(FastFailoverSetting.TIMEOUT)
+        && !plan.agent().configuration().containsKey(FastFailoverSetting.NAME)) {
+      problems.note("`fast_failover_timeout` has no effect without `fast_failover: on`");
     }
     FastFailoverSetting.obstacle(plan)
         .ifPresent(reason -> problems.note("`fast_failover` has no effect: " + reason));

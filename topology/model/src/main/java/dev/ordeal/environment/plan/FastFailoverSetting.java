@@ -2,7 +2,6 @@ package dev.ordeal.environment.plan;
 
 import dev.ordeal.environment.SynchronousCommit;
 import dev.ordeal.world.DurationText;
-import dev.ordeal.yaml.Position;
 import dev.ordeal.yaml.Problems;
 import dev.ordeal.yaml.Quantity;
 import java.time.Duration;
@@ -44,25 +43,20 @@ public final class FastFailoverSetting {
     return Quantity.duration(text.matches("[0-9.]+") ? text + "s" : text);
   }
 
-  /** Reports a timeout that the agent would not take as it is probably meant. */
-  public static void checkTimeout(
-      Map<String, String> configuration, Position place, Problems problems) {
-    // Null removes the key.
-    Optional<String> text = text(configuration, TIMEOUT).filter(value -> !value.equals("null"));
-    if (text.isEmpty()) {
+  /** Notes a timeout that the agent would not take as it is probably meant. */
+  public static void noteTimeout(Map<String, String> configuration, Problems problems) {
+    Optional<String> text = text(configuration, TIMEOUT);
+    Optional<Duration> written = text.flatMap(FastFailoverSetting::duration);
+    if (written.isEmpty()) {
       return;
     }
-    Optional<Duration> written = duration(text.get());
-    if (written.isEmpty()) {
-      problems.add(
-          place, "`" + TIMEOUT + "` is not a time: " + text.get(), "write it like `200ms`");
-    } else if (written.get().compareTo(LEAST_TIMEOUT) < 0) {
+    if (written.get().compareTo(LEAST_TIMEOUT) < 0) {
       problems.note(
           "`"
               + TIMEOUT
               + "` is below its minimum, so the agent uses "
               + DurationText.of(LEAST_TIMEOUT));
-    } else if (text.get().matches("[0-9]{2,}")) {
+    } else if (text.orElseThrow().matches("[0-9]{2,}")) {
       problems.note("`" + TIMEOUT + "` has no unit, so it means " + text.get() + " seconds");
     }
   }

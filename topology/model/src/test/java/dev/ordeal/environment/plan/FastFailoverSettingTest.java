@@ -28,8 +28,8 @@ final class FastFailoverSettingTest {
   @Test
   void removing_the_timeout_is_no_mistake() {
     var problems = new Problems();
-    FastFailoverSetting.checkTimeout(
-        Map.of(FastFailoverSetting.TIMEOUT, "null"), new Position("steps.yaml", 1, 1), problems);
+    DynamicValues.check(
+        FastFailoverSetting.TIMEOUT, "null", new Position("steps.yaml", 1, 1), problems);
     assertThat(problems.inOrder()).isEmpty();
   }
 }

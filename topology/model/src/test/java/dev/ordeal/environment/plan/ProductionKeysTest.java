@@ -7,8 +7,11 @@ import dev.ordeal.environment.ServicePorts;
 import dev.ordeal.names.NodeName;
 import dev.ordeal.yaml.LocatedNode;
 import dev.ordeal.yaml.LocatedYaml;
+import dev.ordeal.yaml.Problem;
 import dev.ordeal.yaml.Problems;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,5 +128,38 @@ class ProductionKeysTest {
             .formatted(timeout));
 
     assertThat(problems.notes()).contains(note);
+  }
+
+  @Test
+  void a_timeout_without_fast_failover_is_noted() {
+    plan(
+        "replication: { mode: quorum }", "agent: { configuration: { fast_failover_timeout: 1s } }");
+
+    assertThat(problems.notes())
+        .contains("`fast_failover_timeout` has no effect without `fast_failover: on`");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          fast_failover: ture           | `fast_failover` is not a switch: ture
+          failsafe_mode: [1]            | `failsafe_mode` is not a switch: [1]
+          primary_start_timeout: 5m     | `primary_start_timeout` is not a time: 5m
+          fast_failover_timeout: 1sec   | `fast_failover_timeout` is not a time: 1sec
+          maximum_lag_on_syncnode: much | `maximum_lag_on_syncnode` is not a size: much
+          max_timelines_history: ten    | `max_timelines_history` is not a number: ten
+          check_timeline: Yes           |
+          primary_start_timeout: 5 min  |
+          maximum_lag_on_syncnode: -1   |
+          """)
+  void a_value_that_the_agent_cannot_read_is_refused(String setting, @Nullable String message) {
+    EnvironmentReader.read(
+        "e", "e.yaml", "agent: { configuration: { %s } }".formatted(setting), problems);
+
+    assertThat(problems.inOrder())
+        .extracting(Problem::message)
+        .containsExactlyElementsOf(Stream.ofNullable(message).toList());
   }
 }
