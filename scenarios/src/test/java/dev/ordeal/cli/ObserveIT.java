@@ -11,6 +11,7 @@ import dev.ordeal.evidence.RunFolder;
 import dev.ordeal.language.Scenario;
 import dev.ordeal.language.ScenarioReader;
 import dev.ordeal.safety.RunSafety;
+import dev.ordeal.simulation.Rotation;
 import dev.ordeal.trials.Trial;
 import dev.ordeal.world.AtomicFile;
 import dev.ordeal.world.RealWorld;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.assertj.core.api.AutoCloseableSoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,7 +135,7 @@ class ObserveIT {
         var environment = Environments.of(scenario.plan(), RealWorld.of(1))) {
       environment.start();
       Database database = environment.database().orElseThrow();
-      for (int seed = 1; seed <= Integer.getInteger("ordeal.rounds", 10); seed++) {
+      for (int seed : Rotation.of(IntStream.rangeClosed(1, 10).boxed().toList(), 3)) {
         environment.prepareNextTrial();
         try (var ordeal =
             CommandLineProcess.start(

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class SoakIT {
   private static final int LINES = 80;
+  private static final Duration LIMIT = Duration.ofMinutes(5);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
@@ -54,7 +56,7 @@ class SoakIT {
   }
 
   @Test
-  void a_note_on_the_environment_is_printed() throws IOException {
+  void a_note_on_the_environment_is_printed() throws Exception {
     Files.writeString(
         folder.resolve("haproxy.cfg"),
         """
@@ -69,11 +71,20 @@ class SoakIT {
         Files.writeString(
             folder.resolve("mine.yaml"), "proxy: { configuration-file: haproxy.cfg }");
 
-    var called =
-        Called.with(
-            "soak", "--environment=" + environment, "--rounds=1", "--seed=4", "--runs=" + folder);
+    try (var ordeal =
+        CommandLineProcess.start(
+            folder,
+            "soak",
+            "--environment=" + environment,
+            "--rounds=1",
+            "--seed=4",
+            "--runs=" + folder)) {
+      ordeal.awaitPrinted("note: ", LIMIT);
+      ordeal.interrupt();
+      ordeal.await(LIMIT);
 
-    assertThat(called.output()).contains("note: the run begins although ");
+      assertThat(ordeal.printed()).contains("note: the run begins although ");
+    }
   }
 
   /** The last that each agent said in the last round: a build may keep no files. */
