@@ -155,6 +155,15 @@ class SurvivalWordsTest {
         .containsExactly("`" + promise + "` needs a fault");
   }
 
+  @Test
+  void a_stored_run_that_promises_an_alert_without_a_fault_opens() throws IOException {
+    Files.writeString(folder.resolve("a.yml"), "groups: [{ rules: [alert: AgentDown] }]");
+    Files.writeString(folder.resolve("run.json"), "{}");
+
+    assertThat(read("wait: 1s", "alert-fires: { within: 5s }", "alerts: { rules: a.yml }"))
+        .isPresent();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "---\n# groups: []\n", "groups:\n", "groups: []\n---\n"})
   void a_file_without_rules_is_accepted_beside_another(String text) throws IOException {
