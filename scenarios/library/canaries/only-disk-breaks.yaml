@@ -18,7 +18,7 @@ steps:
   - expect: { writes: flowing }
     within: 60s
 promises:
-  writes-out: { at-most: 2s }
+  writes-out: { at-most: 1s }
 expected:
   any:
     breaks: writes-out

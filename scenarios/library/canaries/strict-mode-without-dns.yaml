@@ -12,7 +12,7 @@ steps:
     expect: { writes: flowing }
     within: 30s
 promises:
-  writes-out: { at-most: 4s }
+  writes-out: { at-most: 2s }
 expected:
   any:
     breaks: writes-out

@@ -29,6 +29,9 @@ import java.util.function.Function;
  * @param busyPercent how busy the CPUs were over the whole run; empty if they had time to spare
  */
 public record Overload(long delayNs, Optional<Long> stolenNs, Optional<Integer> busyPercent) {
+  /** Begins the words of a verdict that is inconclusive because of an overload. */
+  public static final String EXCUSE = "The machine was overloaded, which may explain this time";
+
   private static final Function<Evidence, Optional<Overload>> ANALYSIS = Overload::analyze;
 
   /** Within one reading of the counters, which is a second. */

@@ -105,6 +105,7 @@ public record AlertFires(List<String> alerts, Duration within) implements Check 
               ? earlier.stream().filter(each -> each.includes(dueNs)).toList()
               : caused;
       Optional<String> subject = name.or(() -> first.map(AlertSpan::name));
+      findings.tooSlow(first.map(late -> late.fromNs() - faultNs).orElse(Long.MAX_VALUE), within);
       findings.violation(missed + cause(run, subject, relevant), List.of(), faultNs, dueNs);
     }
     return first;

@@ -77,6 +77,7 @@ public record AlertsResolve(Duration within) implements Check {
     if (resolvedNs.filter(atNs -> atNs <= dueNs).isPresent()) {
       findings.needAlerts(healedNs, Math.max(healedNs, run.settledNs()));
     } else if (findings.needAlerts(healedNs, dueNs)) {
+      findings.tooSlow(resolvedNs.map(atNs -> atNs - healedNs).orElse(Long.MAX_VALUE), within);
       findings.violation(sentence, List.of(), healedNs, resolvedNs.orElse(dueNs));
     }
     return findings.verdict(sentence);

@@ -292,7 +292,7 @@ final class Findings {
   Verdict verdict(String held) {
     boolean isComplete = gaps.size() == refusals && silent.isEmpty();
     if (!excusedByOverload.isEmpty() && !excusedByOverload.contains(false)) {
-      gaps.addFirst("The machine was overloaded, which may explain this time");
+      gaps.addFirst(Overload.EXCUSE);
       gaps.addAll(1, violations);
       violations.clear();
     }

@@ -111,6 +111,7 @@ public record OldSessionsClosed(Duration within) implements Check {
                 node,
                 DurationText.seconds(lost));
     if (open > within.toNanos()) {
+      findings.tooSlow(session.closedNs().isPresent() ? open : Long.MAX_VALUE, within);
       findings.violation(sentence, List.of(node), lost, until);
     } else if (session.closedNs().isEmpty()) {
       findings.gap(sentence + ", when the run ended");

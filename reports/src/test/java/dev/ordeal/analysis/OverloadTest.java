@@ -31,31 +31,40 @@ public class OverloadTest {
                 (1000 - stolenMs) * MS));
   }
 
+  /** Moves a run into containers, on CPUs that are busy for {@code percent} of it. */
+  public static EvidenceBuilder busy(EvidenceBuilder run, long percent) {
+    return inContainers(run)
+        .add(new Event.CpuLoad(20_000 * MS, percent * 400 * MS, (100 - percent) * 400 * MS));
+  }
+
   private static EvidenceBuilder inContainers() {
-    return new EvidenceBuilder()
-        .run(r ->
-            new RunDescription(
-                r.schema(),
-                r.scenario(),
-                r.scenarioFile(),
-                r.scenarioSha256(),
-                r.incident(),
-                r.environment(),
-                r.agent(),
-                "containers",
-                r.seed(),
-                r.startedAt(),
-                r.nodes(),
-                r.storeMembers(),
-                r.proxies(),
-                r.synchronousStandbys(),
-                r.balance(),
-                r.agentTiming(),
-                r.versions(),
-                r.machine(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty()));
+    return inContainers(new EvidenceBuilder());
+  }
+
+  private static EvidenceBuilder inContainers(EvidenceBuilder run) {
+    return run.run(r ->
+        new RunDescription(
+            r.schema(),
+            r.scenario(),
+            r.scenarioFile(),
+            r.scenarioSha256(),
+            r.incident(),
+            r.environment(),
+            r.agent(),
+            "containers",
+            r.seed(),
+            r.startedAt(),
+            r.nodes(),
+            r.storeMembers(),
+            r.proxies(),
+            r.synchronousStandbys(),
+            r.balance(),
+            r.agentTiming(),
+            r.versions(),
+            r.machine(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   private static EvidenceBuilder answers(
@@ -112,8 +121,7 @@ public class OverloadTest {
   }
 
   private static EvidenceBuilder busy(long percent) {
-    return answers(inContainers(), 1, 2, Reach.ANSWERED)
-        .add(new Event.CpuLoad(20_000 * MS, percent * 400 * MS, (100 - percent) * 400 * MS));
+    return busy(answers(new EvidenceBuilder(), 1, 2, Reach.ANSWERED), percent);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.analysis.OverloadTest;
 import dev.ordeal.evidence.Event;
 import dev.ordeal.evidence.Event.AlertChanged.State;
 import dev.ordeal.evidence.EvidenceBuilder;
@@ -58,6 +59,20 @@ class AlertPromisesTest {
         .containsExactly(new Figure("time to alert", 7, "s"));
     assertThat(RESOLVES.judge(run.build()).figures())
         .containsExactly(new Figure("time to resolve", 3, "s"));
+  }
+
+  @Test
+  void an_overload_may_explain_a_late_alert_but_no_missing_one() {
+    OverloadTest.busy(run, 99);
+    readUntil(50);
+    assertThat(outcome(FIRES)).isEqualTo(Outcome.FAIL);
+
+    alert(21, State.FIRING);
+    assertThat(outcome(FIRES)).isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(outcome(RESOLVES)).isEqualTo(Outcome.FAIL);
+
+    alert(41, State.INACTIVE);
+    assertThat(outcome(RESOLVES)).isEqualTo(Outcome.INCONCLUSIVE);
   }
 
   @Test

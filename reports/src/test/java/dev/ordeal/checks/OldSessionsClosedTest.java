@@ -2,6 +2,7 @@ package dev.ordeal.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.analysis.OverloadTest;
 import dev.ordeal.evidence.ClientOutcome;
 import dev.ordeal.evidence.CommitResult;
 import dev.ordeal.evidence.Event;
@@ -27,6 +28,13 @@ class OldSessionsClosedTest {
     var run = Runs.failover().session(100, "long1", "node1").sessionClosed(14_000, "long1");
     Runs.fails(ONE_SECOND, run, "long1, served by node1, was closed 2 s after");
     assertThat(Runs.witnessNodes(ONE_SECOND, run)).containsExactly("node1");
+  }
+
+  @Test
+  void an_overload_may_explain_a_late_closing_but_no_open_session() {
+    var run = OverloadTest.busy(Runs.failover().session(100, "long1", "node1"), 99);
+    Runs.fails(ONE_SECOND, run, "still open");
+    Runs.cannotSay(ONE_SECOND, run.sessionClosed(13_500, "long1"), "overloaded");
   }
 
   @Test

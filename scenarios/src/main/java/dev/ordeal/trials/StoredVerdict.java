@@ -1,5 +1,6 @@
 package dev.ordeal.trials;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordeal.checks.Outcome;
 import dev.ordeal.checks.Verdict;
 import dev.ordeal.engine.Judgement;
@@ -29,6 +30,8 @@ public record StoredVerdict(
     Outcome outcome,
     boolean asExpected,
     List<SafetyJson> safety,
+    @JsonProperty("not_tested") List<String> notTested,
+    boolean overloaded,
     List<Verdict> verdicts) {
   private static final int SCHEMA = 1;
   private static final JsonMapper JSON =
@@ -39,6 +42,7 @@ public record StoredVerdict(
 
   public StoredVerdict {
     safety = List.copyOf(safety);
+    notTested = List.copyOf(notTested);
     verdicts = List.copyOf(verdicts);
   }
 
@@ -48,13 +52,16 @@ public record StoredVerdict(
   }
 
   static StoredVerdict of(Judgement judgement, Evidence evidence) {
+    RunSafety safety = RunSafety.of(evidence, judgement.verdicts());
     return new StoredVerdict(
         SCHEMA,
         OrdealVersion.text(),
         evidence.run().scenarioSha256(),
         judgement.outcome(),
         judgement.surprises().isEmpty(),
-        SafetyJson.of(RunSafety.of(evidence, judgement.verdicts())),
+        SafetyJson.of(safety),
+        safety.notTested(),
+        safety.overload().isPresent(),
         judgement.verdicts());
   }
 

@@ -44,6 +44,8 @@ class TrialTest {
     assertThat(verdict.path("ordeal").asString()).isEqualTo(OrdealVersion.text());
     assertThat(verdict.path("scenarioSha256").asString())
         .isEqualTo(result.evidence().run().scenarioSha256());
+    assertThat(verdict.path("overloaded").booleanValue()).isFalse();
+    assertThat(verdict.path("not_tested")).hasSameSizeAs(result.safety().notTested());
     assertThat(verdict.path("verdicts").size()).isEqualTo(result.judgement().verdicts().size());
     assertThat(Files.readString(run.resolve("SHA256SUMS")))
         .contains(

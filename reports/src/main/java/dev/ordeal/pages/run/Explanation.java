@@ -1,6 +1,7 @@
 package dev.ordeal.pages.run;
 
 import dev.ordeal.analysis.Outage;
+import dev.ordeal.analysis.Overload;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Judge;
 import dev.ordeal.checks.Outcome;
@@ -103,6 +104,9 @@ record Explanation(Outcome outcome, String headline, String why, Optional<Verdic
 
   /** Names what may have happened. */
   private static String unknown(Verdict verdict) {
+    if (verdict.words().startsWith(Overload.EXCUSE)) {
+      return "The bound of %s was exceeded. ".formatted(verdict.promise());
+    }
     String broken = Promises.broken(verdict.promise());
     return broken.isEmpty()
         ? "It is unknown whether %s held. ".formatted(verdict.promise())

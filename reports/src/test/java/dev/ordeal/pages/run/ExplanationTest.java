@@ -3,6 +3,7 @@ package dev.ordeal.pages.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.analysis.Outage;
+import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.checks.Expected;
 import dev.ordeal.checks.Judge;
@@ -109,6 +110,14 @@ class ExplanationTest {
         .isEqualTo(
             "It cannot be ruled out that two nodes accepted writes at once. No test write on node3"
                 + " was recorded from 0.000 s to 24.982 s. The other promise held.");
+  }
+
+  @Test
+  void a_time_that_an_overload_may_explain_is_not_in_doubt() {
+    Verdict late = verdict("writes-out", Outcome.INCONCLUSIVE, Overload.EXCUSE + ". It took 3 s.");
+
+    assertThat(Explanation.of(List.of(late), Expected.HOLDS, Optional.empty(), TIMING).why())
+        .isEqualTo("The bound of writes-out was exceeded. " + Overload.EXCUSE + ".");
   }
 
   @Test

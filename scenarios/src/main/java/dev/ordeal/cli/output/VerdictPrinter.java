@@ -3,6 +3,7 @@ package dev.ordeal.cli.output;
 import static dev.ordeal.terminal.TextTable.text;
 
 import dev.ordeal.analysis.Degradation;
+import dev.ordeal.analysis.Overload;
 import dev.ordeal.analysis.Run;
 import dev.ordeal.analysis.WriteLatency;
 import dev.ordeal.checks.Outcome;
@@ -78,11 +79,17 @@ public record VerdictPrinter(PrintWriter out, Ansi ansi) {
         switch (judgement.outcome()) {
           case PASS -> SafetyFinding.qualified("Every promise held", true, safety) + ".";
           case INCONCLUSIVE ->
-              SafetyFinding.qualified("Inconclusive: insufficient evidence", false, safety) + ".";
+              SafetyFinding.qualified("Inconclusive: " + doubt(judgement), false, safety) + ".";
           case FAIL -> SafetyFinding.qualified("A promise was broken", false, safety) + ".";
         };
     String surprise = judgement.surprises().isEmpty() ? "" : " This result was not expected.";
     return coloured(SafetyFinding.colour(judgement.outcome(), safety), summary) + surprise;
+  }
+
+  private static String doubt(Judgement judgement) {
+    return judgement.verdicts().stream().anyMatch(each -> each.words().startsWith(Overload.EXCUSE))
+        ? "a time exceeded its bound on an overloaded machine"
+        : "insufficient evidence";
   }
 
   private String coloured(Outcome outcome, String text) {

@@ -81,6 +81,12 @@ final class OpenMetrics {
     add("writes_out", "seconds", result.safety().outage(), labels);
     add("lost_writes", "", result.safety().lostWrites(), labels);
     add("primaries", "", result.safety().primaries(), labels);
+    family(
+            "ordeal_overloaded_runs",
+            Type.GAUGE,
+            "",
+            "Runs on a machine that was short of CPU time.")
+        .add(labels, result.safety().overload().isPresent() ? 1 : 0);
   }
 
   private void add(String name, String unit, ObservedFact fact, Map<String, String> labels) {

@@ -45,7 +45,11 @@ class OpenMetricsTest {
             List.of(),
             List.of(new Figure("connections to " + text, 50, "%")));
     List<Sample> samples = samples(OddResults.of(text, verdict));
-    assertThat(samples).hasSize(4 + 3 + 5 + 3);
+    assertThat(samples).hasSize(4 + 3 + 5 + 3 + 1);
+    assertThat(samples)
+        .filteredOn(sample -> sample.name().equals("ordeal_overloaded_runs"))
+        .extracting(Sample::value)
+        .containsExactly(0.0);
     assertThat(samples)
         .allSatisfy(sample -> assertThat(sample.labels()).containsEntry("scenario", text));
     assertThat(samples.stream().filter(sample -> sample.labels().containsKey("node")))
