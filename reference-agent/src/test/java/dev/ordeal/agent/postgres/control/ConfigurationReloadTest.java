@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,8 +43,8 @@ final class ConfigurationReloadTest {
         """
         cd "$0"
         until [ -e proceed ]; do sleep 0.02; done
-        trap "touch reloaded" HUP
-        touch handles-signals
+        trap ": >reloaded" HUP
+        : >handles-signals
         while [ -e proceed ]; do sleep 0.1; done
         """;
     var local =
@@ -74,9 +75,12 @@ final class ConfigurationReloadTest {
     await().until(() -> Files.exists(folder.resolve("handles-signals")));
   }
 
+  /** The shell must not create a file while its folder is deleted. */
   @AfterEach
   void endServer() {
-    parts.postmaster().pid().flatMap(ProcessHandle::of).ifPresent(ProcessHandle::destroyForcibly);
+    Optional<ProcessHandle> shell = parts.postmaster().pid().flatMap(ProcessHandle::of);
+    shell.ifPresent(ProcessHandle::destroyForcibly);
+    await().until(() -> shell.filter(ProcessHandle::isAlive).isEmpty());
   }
 
   private ServerProcess recordingSignals(ServerProcess real) {
