@@ -41,7 +41,7 @@ public record Overload(long delayNs, Optional<Long> stolenNs, Optional<Integer> 
   private static final int LEAST_SAMPLES = 50;
 
   /** A recovery alone saturates two CPUs for a few seconds, but not for a whole run. */
-  private static final int LEAST_BUSY_PERCENT = 95;
+  private static final int LEAST_BUSY_PERCENT = 90;
 
   /** Saturated CPUs lengthen the work of a recovery, but not its lease or other timeouts. */
   private static final Duration MOST_LOST_TO_SATURATION = Duration.ofSeconds(5);

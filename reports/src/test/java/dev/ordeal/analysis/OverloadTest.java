@@ -117,7 +117,8 @@ public class OverloadTest {
     assertThat(overload.mayExplain(3_096 * MS, Duration.ofSeconds(2))).isTrue();
     assertThat(overload.mayExplain(4_001 * MS, Duration.ofSeconds(2))).isFalse();
     assertThat(overload.mayExplain(35_001 * MS, Duration.ofSeconds(30))).isFalse();
-    assertThat(of(busy(94))).isEmpty();
+    assertThat(of(busy(90))).isPresent();
+    assertThat(of(busy(89))).isEmpty();
   }
 
   private static EvidenceBuilder busy(long percent) {
