@@ -29,8 +29,9 @@ public final class CpuAccount implements AutoCloseable {
   private final TaskGroup tasks;
   private final Meter busy;
   private final Meter stolen;
-  private final Meter normal;
-  private final Meter spare;
+  private final CpuCounters counters;
+  private final Optional<Duration> normalAtStart;
+  private final Optional<Duration> spareAtStart;
   private final List<Theft> thefts = new ArrayList<>();
   private Moment lastRead;
 
@@ -43,8 +44,9 @@ public final class CpuAccount implements AutoCloseable {
     lastRead = start;
     busy = new Meter("whole machine", counters::ofMachine);
     stolen = new Meter("steal time", counters::stolen);
-    normal = new Meter("normal priority", counters::atNormalPriority);
-    spare = new Meter("spare", counters::spare);
+    this.counters = counters;
+    normalAtStart = counters.atNormalPriority();
+    spareAtStart = counters.spare();
     meters.addAll(List.of(busy, stolen));
     tasks = world.group("CPU time");
   }
@@ -98,11 +100,11 @@ public final class CpuAccount implements AutoCloseable {
   /** Records the load of the machine since the start, and the steal time since the last call. */
   public synchronized void recordLoad(Recorder recorder) {
     read();
-    normal.read();
-    spare.read();
     long nowNs = recorder.nowNs();
-    if (spare.isObserved) {
-      recorder.record(new Event.CpuLoad(nowNs, normal.usedNs, spare.usedNs));
+    Optional<Long> normalNs = growth(normalAtStart, counters.atNormalPriority());
+    Optional<Long> spareNs = growth(spareAtStart, counters.spare());
+    if (normalNs.isPresent() && spareNs.isPresent()) {
+      recorder.record(new Event.CpuLoad(nowNs, normalNs.get(), spareNs.get()));
     }
     for (Theft theft : thefts) {
       recorder.record(
@@ -114,6 +116,11 @@ public final class CpuAccount implements AutoCloseable {
               theft.busyNs()));
     }
     thefts.clear();
+  }
+
+  /** The kernel's counters of idle time and waits for I/O can fall slightly. */
+  private static Optional<Long> growth(Optional<Duration> start, Optional<Duration> now) {
+    return start.flatMap(from -> now.map(to -> Math.max(0, to.minus(from).toNanos())));
   }
 
   /** One line for each part: its seconds, and how many CPUs it kept busy on average. */

@@ -81,10 +81,12 @@ class CpuAccountTest {
       account.read();
       write("proc/stat", "cpu  200 10 0 9003 2 0 0 740 0 0");
       account.recordLoad(recorder);
+      write("proc/stat", "cpu  200 10 0 8989 0 0 0 740 0 0");
       account.recordLoad(recorder);
     }
 
     assertThat(events.getFirst()).isEqualTo(new Event.CpuLoad(7, 1_000_000_000, 150_000_000));
+    assertThat(events.getLast()).isEqualTo(new Event.CpuLoad(7, 1_000_000_000, 0));
     assertThat(events)
         .filteredOn(Event.CpuStolen.class::isInstance)
         .singleElement()
